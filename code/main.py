@@ -38,9 +38,10 @@ Contents (search for the name of a section; each uses only what stands above it,
   ORDER    cycles, waves, paths · the configuration graph · transitive reduction and pictures ·
            pictures for browsers · checking names · moved blocks · findings and their places
   PLAN     schemas · state · the four types in a configuration · what minigraph plans itself ·
-           checking values · the change of one object · planning · the apply graph
-  RUN      the walk · providers · the state file and its lock · the journal · what the first release
-           wrote · recovery · applying
+           checking values · what a plan reads · the evaluator of the engine ·
+           the change of one object · from blocks to objects · planning · the apply graph
+  RUN      the walk · providers · the state file and its lock · the journal ·
+           what earlier releases wrote · recovery · applying
   PLANS    the record of a change · the habits of providers · plans of our own · plans as JSON ·
            plan files · the text of a plan · the steps of a real plan · a state from the files ·
            what is dangerous in a plan · leads · what a change destroys · what a plan changes ·
@@ -140,6 +141,7 @@ MAX_DOWNLOAD_SECONDS = 60  # for one module, unless MINIGRAPH_GET_SECONDS says o
 MAX_FETCHED_DEPTH = 20  # remote modules inside each other
 MAX_COMMENT = 65_000  # bytes of Markdown; the rest of GitHub's 65,536 is for headings and a note
 MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could split up a text
+MAX_MATCH_SECONDS = 2  # the processor time that the engine gives to one that has more ways
 
 
 # --- names, values, errors ------------------------------------------------------------
@@ -148,7 +150,7 @@ MAX_BACKTRACKING = 200_000_000  # the ways in which a regular expression could s
 Result = TypeVar("Result")
 Estimate = Callable[[str], float]  # how long a node will take
 Deps = dict[str, set[str]]  # a graph: maps each address to the addresses that it needs
-# A value is None, a bool, int, Decimal, str (a template), list, dict, Map, Typed or Unknown.
+# A value is None, a bool, int, Decimal, str (a template), list, dict, Null, Sensitive or Unknown.
 Value = Any
 Computation = Callable[[], Value]
 COLLECTIONS = dict, list  # the values that have elements
@@ -322,12 +324,6 @@ def present(**pairs: Value) -> Document:
     return {key: value for key, value in pairs.items() if value}
 
 
-def type_and_name(address: str) -> tuple[str, str]:
-    """Return the type and the name in an address such as local_file.a."""
-    kind, _, name = address.partition(".")
-    return kind, name
-
-
 class HiddenKey(str):
     """The key of an instance that is made from a secret. It compares as it is, and is not shown."""
 
@@ -358,7 +354,7 @@ def key_text(key: Any) -> str:
 
 def without_keys(address: str) -> str:
     """Strip all instance keys from an address: module.m["a"].x.y[0] becomes module.m.x.y."""
-    return re.sub(KEY, "", address)
+    return re.sub(KEY, "", address) if "[" in address else address
 
 
 def is_part(address: str, targets: Sequence[str]) -> bool:
@@ -410,6 +406,7 @@ class Origin(NamedTuple):
 
 
 NO_ORIGIN = Origin("a value")
+UNTIL_APPLY = "is unknown until apply"
 HAS_ERROR = "has an error that a real plan will explain"
 UNREPEATABLE = ("unrepeatable",)
 
@@ -1169,14 +1166,14 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
     return found
 
 
-# One part of a template: literal text, a reference, or None for anything that "plan" refuses.
+# One part of a template: literal text, a reference, or None for any other expression.
 Part = Union[str, Reference, None]
 PLAIN_REFERENCE = lazy_pattern(rf"{BLANKS}({NAME}(?:{FIXED_STEP})*){BLANKS}")
 
 
 @cached_for_one_command
 def parse_template(text: str) -> tuple[Part, ...]:
-    """Return the parts of a template as "plan" sees them. Invalid syntax gives (None,)."""
+    """Return the texts and plain references of a template. Invalid syntax gives (None,)."""
     with suppress(SyntaxProblem, RecursionError):
         parts = template_parts(text)
         if "directive" not in dict(parts):  # in a loop, a name may mean something else
@@ -1262,12 +1259,19 @@ class Address(NamedTuple):
         return [self.part(0, size + 1) for size in range(len(self.names))]
 
 
+PLAIN_ADDRESS = lazy_pattern(rf"{NAME}\.{NAME}")
+FIXED_KEY = rf"(?:(?!\[\*){KEY})?"  # no key, or that of one instance
+MODULE_STEP = rf"module\.[^.\[\s]+{FIXED_KEY}"
+MODULE_ADDRESS = lazy_pattern(rf"(?:{MODULE_STEP}\.)*{MODULE_STEP}")
+OBJECT_ADDRESS = lazy_pattern(rf"(?:{MODULE_STEP}\.)*(?:data\.)?[\w-]+\.[^.\[\s]+{FIXED_KEY}")
 ADDRESS_STEP = lazy_pattern(r"\[|[^.\[]+")
 
 
 @cached_for_one_command
 def read_address(written: str) -> Address:
     """Read an address in any of its spellings, such as a.b.0, a.b[ "x" ] or ${a.b[each.key]}."""
+    if PLAIN_ADDRESS.fullmatch(written):  # a large state has very many of these
+        return Address((written,), (None,))
     text = bare_text(written) if written.startswith("${") else written
     levels: list[list[str]] = [[]]
     keys: list[Value] = [None]
@@ -1838,7 +1842,6 @@ class Config:
         self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
         self.modules: dict[str, Config | None] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
-        self.expressions: list[tuple[Block, Path]] = []  # templates that minigraph cannot evaluate
         self.problems: list[Diagnostic] = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
@@ -1861,7 +1864,6 @@ class Config:
         self.uses = parsed.uses
         self.triggered = parsed.triggered
         self.others = parsed.others
-        self.expressions = parsed.expressions
         self.problems = list(parsed.problems)
         self.incomplete |= parsed.incomplete
         self.body_texts = parsed.body_texts
@@ -2412,7 +2414,6 @@ def argument_uses(block: Block, path: Path, value: Value, config: Config) -> lis
         if None not in parts and not hidden:  # fast path: only text and plain references
             uses += [Use(part, block, place) for part in parts if isinstance(part, Reference)]
             continue
-        config.expressions.append((block, place))
         try:
             uses += [Use(reference, block, place)
                      for reference in references_in(template_tree(text), hidden)]
@@ -2850,17 +2851,11 @@ class LooseMap(dict[str, Any]):
     """A map or an object: only a provider's schema could say which."""
 
 
-class Typed(NamedTuple):
-    """A value paired with its Terraform type, for types like set(string) that JSON cannot show."""
-
-    value: Value
-    type: Value
-
-
 class InvalidValue(ConfigError):
     """The real tools refuse this expression too. Nothing else makes try() fall back."""
 
     origin: Origin | None = None  # set if the fault is in a data file or a template
+    node: Expression | None = None  # the innermost expression that has failed
 
 
 class UnreadableFile(InvalidValue):
@@ -3291,7 +3286,7 @@ def is_known(value: Value) -> bool:
         return all(is_known(item) for item in value.values())
     if isinstance(value, list):
         return all(is_known(item) for item in value)
-    return not isinstance(value, Unknown)
+    return is_known(value.value) if isinstance(value, Sensitive) else not isinstance(value, Unknown)
 
 
 def number_text(number: int | Decimal) -> str:
@@ -3313,16 +3308,17 @@ def with_bits(number: Value, bits: int) -> NarrowNumber:
 
 
 TYPES = {str: "string", bool: "bool", int: "number", Decimal: "number", NarrowNumber: "number"}
+COLLECTION_FORMS = {ListValue: "list", SetValue: "set", Map: "map"}
 
 
 def type_of(value: Value) -> Value:
     """Return the type as a state file writes it: "string", ["tuple", [...]], ["map", "string"]."""
     if type(value) in TYPES:
         return TYPES[type(value)]
-    if isinstance(value, Typed):
-        return value.type
-    if isinstance(value, Map):
-        return ["map", "string"]
+    if isinstance(value, (Null, Unknown)):
+        return type_of(value.sample)
+    if isinstance(value, TYPED_COLLECTIONS):
+        return [COLLECTION_FORMS[type(value)], type_of(value.element)]
     if isinstance(value, dict):
         return ["object", {key: type_of(item) for key, item in value.items()}]
     if isinstance(value, list):
@@ -3331,8 +3327,21 @@ def type_of(value: Value) -> Value:
 
 
 def same(left: Value, right: Value) -> bool:
-    """Return whether two values are known, equal and of the same Terraform type."""
-    return bool(left == right) and is_known(left) and type_of(left) == type_of(right)
+    """Return whether two values are known, equal and of the same Terraform type.
+
+    A null without a type equals every null, because releases up to 1.7.0 stored all nulls so.
+    """
+    if left is None or right is None:
+        return left is right or isinstance(left or right, Null)
+    if not (isinstance(left, COLLECTIONS) and isinstance(right, COLLECTIONS)):
+        is_equal = left == right and not isinstance(left, Unknown)
+        return bool(is_equal and type_of(left) == type_of(right))
+    is_typed = isinstance(left, TYPED_COLLECTIONS) or isinstance(right, TYPED_COLLECTIONS)
+    if len(left) != len(right) or is_typed and type_of(left) != type_of(right):
+        return False
+    if isinstance(left, dict) and isinstance(right, dict):
+        return all(key in right and same(item, right[key]) for key, item in left.items())
+    return isinstance(left, list) and isinstance(right, list) and all(map(same, left, right))
 
 
 SECRET_NAME = lazy_pattern(
@@ -3647,7 +3656,6 @@ def encode_json(value: Value) -> str:
 
 def describe(value: Value) -> str:
     """Return how an error message describes a value, such as "a list of length 2"."""
-    value = value.value if isinstance(value, Typed) else value
     if isinstance(value, list):
         return f"a list of length {len(value)}"
     if isinstance(value, dict):
@@ -3750,7 +3758,7 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
 
 def stringify(value: Value, name: str) -> Value:
     """Convert a value for interpolation. Raise InvalidValue for null, a list or an object."""
-    if value is None or isinstance(sample_of(value), (list, dict, Typed)):
+    if value is None or isinstance(sample_of(value), COLLECTIONS):
         found = sample_of(value)
         raise InvalidValue("Invalid template interpolation value",
                            f"{name} cannot be part of a string, because it is {describe(found)}.")
@@ -3980,7 +3988,7 @@ POSIX_CLASSES = {
 PATTERN_PIECE = r"(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\(\?(?:P?<\w+>|[ims]*[:)])?|."
 
 
-def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
+def pattern_matches(pattern: str, text: str, most_ways: float) -> "list[re.Match[str]]":
     """Return the matches of a regular expression of Go, if Python would find the same ones.
 
     Go needs linear time, but Python backtracks. So a pattern that could take very long on this
@@ -3998,7 +4006,7 @@ def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
     has_other_syntax = (has_late_flags or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
                         or re.search(r"\\[0-9ZuUN]", pattern))
     has_other_classes = "\v" in text or "i" in flags and not text.isascii()
-    if ways > MAX_BACKTRACKING or has_other_syntax or has_other_classes:
+    if ways > most_ways or has_other_syntax or has_other_classes:
         raise NotComputed
     for number, piece in enumerate(pieces):
         if piece == r"\z" or piece == "$" and "m" not in flags:
@@ -4021,23 +4029,30 @@ def pattern_matches(pattern: str, text: str) -> "list[re.Match[str]]":
     return found
 
 
-def pattern_results(pattern: str, text: str) -> Value:
+def pattern_results(pattern: str, text: str, most_ways: float = MAX_BACKTRACKING) -> Value:
     """Return the result of regexall()."""
     found = []
-    for match in pattern_matches(pattern, text):
+    for match in pattern_matches(pattern, text, most_ways):
         require(len(match.groupdict()) in (0, len(match.groups())), "a name for each group")
         found.append(match.groupdict() or list(match.groups()) or match[0])
     return convert(found, collection_type(ListValue, ANY)) if "(" in pattern else ListValue(found)
 
 
-def replaced_text(text: str, old: str, new: str) -> str:
+def first_result(pattern: str, text: str, most_ways: float = MAX_BACKTRACKING) -> Value:
+    """Return the result of regex()."""
+    found = pattern_results(pattern, text, most_ways)
+    require(found, "a text that the pattern matches")
+    return found[0]
+
+
+def replaced_text(text: str, old: str, new: str, most_ways: float = MAX_BACKTRACKING) -> str:
     """Return the result of replace(), for which /.../ is a regular expression."""
     if len(old) < 2 or old[0] != "/" or old[-1] != "/":
         check_size(text.count(old) * len(new))
         return text.replace(old, new)
     pieces = []
     position = 0
-    matches = pattern_matches(old[1:-1], text)
+    matches = pattern_matches(old[1:-1], text, most_ways)
     check_size(len(matches) * len(new) + len(text) * new.count("$"))
     for match in matches:
         groups = {str(number): match[number] for number in range(len(match.groups()) + 1)}
@@ -4649,8 +4664,14 @@ def zipped(keys: Value, values: Value) -> Value:
 def number_range(*numbers: Value) -> Value:
     """Return the result of range(), which the real tools limit to 1024 elements."""
     start, end, *step = (0, *numbers) if len(numbers) == 1 else numbers
-    found = range(start, end, *step or [-1 if end < start else 1])
-    require(len(found) <= 1024 and (found or start == end), "a range of at most 1024 numbers")
+    stride, = step or [-1 if end < start else 1]
+    found: list[Value] = []
+    while (start < end if stride > 0 else start > end) and len(found) <= 1024:
+        found.append(start)
+        is_whole = type(start) is type(stride) is int
+        start = start + stride if is_whole else calculated("+", start, stride)
+    require(stride and len(found) <= 1024 and (found or start == end),
+            "a range of at most 1024 numbers")
     return collection_like(collection_type(ListValue, NUMERIC), found)
 
 
@@ -4879,6 +4900,7 @@ FILE_FUNCTIONS = {  # the first argument of each of these is a path
 # This finds a call of one of them without parsing. It may also match inside a string or a comment,
 # so it only chooses what is worth a closer look. The text may be a repr(), with escaped blanks.
 FILE_CALL = lazy_pattern(rf"(?:{'|'.join(sorted(FILE_FUNCTIONS))})(?:\s|\\[nrt])*(?:[(#]|/[*/])")
+TEMPLATE_FUNCTIONS = ("templatefile", "templatestring")
 IMPURE = ("timestamp", "plantimestamp", "uuid", "bcrypt")  # these give another result each time
 CASTS = {"tostring": STRING, "tonumber": NUMERIC, "tobool": BOOL, "tolist": ANY_LIST,
          "toset": ANY_SET, "tomap": ANY_MAP}
@@ -4942,7 +4964,7 @@ FUNCTIONS = functions_from({
     "pathexpand(string) -> string": expanded_path,
     "pow(number number) -> number": power_of,
     "range(number number? number?) -> list": number_range,
-    "regex(string string) -> value": lambda *texts: follow(pattern_results(*texts), [0]),
+    "regex(string string) -> value": first_result,
     "regexall(string string) -> list": pattern_results,
     "replace(string string string) -> string": replaced_text,
     "reverse(value) -> value, outline":
@@ -5301,6 +5323,18 @@ class Work:
             self.measured[id(value)] = value, Contents(size, unknown, secret)
         return self.measured[id(value)][1]
 
+    def admit(self, whole: Value, objects: Iterable[Value]) -> None:
+        """Measure all instances of a block. MAX_INSTANCES limits them, so their size does not."""
+        parts = list(map(self.contents, objects))
+        self.measured[id(whole)] = whole, Contents(
+            ELEMENT_SIZE * len(parts), any(each.unknown for each in parts),
+            any(each.secret for each in parts))
+
+    def forget_unknowns(self) -> None:
+        """Drop each value that is not wholly known, so that it is computed again when needed."""
+        self.values = {key: value for key, value in self.values.items()
+                       if type(value) is not tuple and is_known(value)}  # a tuple is of a splat
+
     def go_through(self, value: Value) -> None:
         """Pay for an operation that looks at the whole of a value."""
         self.spend(self.contents(value).size // (4 * ELEMENT_SIZE))
@@ -5459,7 +5493,7 @@ class Evaluator:
         return self.compute(tree_of(text), bound)
 
     def plain_text(self, parts: Sequence[Part]) -> Value:
-        """Join text and references. This skips the origins of unknowns, which "plan" never asks."""
+        """Join text and references, without keeping track of where an unknown comes from."""
         pieces = [stringify(self.resolve(part), getattr(part, "text", "")) for part in parts]
         return joined_text(pieces) if Unknown not in map(type, pieces) else Unknown(STRING)
 
@@ -5493,12 +5527,9 @@ class Evaluator:
         try:
             value = getattr(self, f"compute_{node.kind}")(node, bound)
         except CORNERS:
-            recipe = "opaque", partial(self.ingredients, node, bound)
-            value = Unknown(STRING if node.kind == "template" else ANY, NO_ORIGIN, recipe)
-            if node.kind == "call":
-                value = Unknown(getattr(FUNCTIONS.get(node.value), "gives", ANY),
-                                Origin(f"{node.value}()"), recipe)
-        except InvalidValue:
+            value = self.uncomputed(node, bound)
+        except InvalidValue as error:
+            error.node = error.node or node
             work.saw_secret |= outside  # that a secret causes an error tells something about it
             raise
         except REFUSALS as error:
@@ -5513,6 +5544,14 @@ class Evaluator:
         if is_secret and type(inner) is Unknown:
             inner = inner.but(has_secret_parts=True)
         return Sensitive(inner) if is_secret else value
+
+    def uncomputed(self, node: Expression, bound: Bound) -> Value:
+        """Return what stands for an expression in a corner of the language that we lack."""
+        recipe = "opaque", partial(self.ingredients, node, bound)
+        if node.kind == "call":
+            return Unknown(getattr(FUNCTIONS.get(node.value), "gives", ANY),
+                           Origin(f"{node.value}()"), recipe)
+        return Unknown(STRING if node.kind == "template" else ANY, NO_ORIGIN, recipe)
 
     def ingredients(self, tree: Expression, bound: Bound) -> list[Value]:
         """Return all that decides a value which we cannot compute: its form, inputs and files."""
@@ -5720,6 +5759,10 @@ class Evaluator:
         finally:
             self.work.doubts, self.work.saw_secret = before
 
+    def unchosen_result(self, node: Expression, bound: Bound) -> Value:
+        """Return the result that a conditional does not choose."""
+        return self.possible_result(node, bound)
+
     def possible_results(self, nodes: Sequence[Expression], rounds: Sequence[Bound]) -> list[Value]:
         """Return what some expressions give in each of some rounds, for the recipe of a value."""
         return [self.possible_result(node, bound) for bound in rounds for node in nodes]
@@ -5734,7 +5777,7 @@ class Evaluator:
             self.work.go_through(results)
             return either_of(holds, *results)
         value = self.compute(if_true if holds else if_false, bound)
-        other = self.possible_result(if_false if holds else if_true, bound)
+        other = self.unchosen_result(if_false if holds else if_true, bound)
         if other is None or type(value) is type(other) and type(value) in TYPES:
             return value
         self.work.go_through([value, other])
@@ -5916,7 +5959,7 @@ class Evaluator:
     def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. The result is unknown if too little is known of its arguments."""
         function = self.functions.get(name) or FUNCTIONS.get(name)
-        if name in ("templatefile", "templatestring"):
+        if name in TEMPLATE_FUNCTIONS:
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
         work = self.work
         if not function:
@@ -6869,7 +6912,10 @@ class ModuleInstance(Evaluator):
 
     def expanded(self, block: Block, path: Path) -> Value:
         """Compute what ``instances`` returns. ``path`` leads to count, for_each or enabled."""
-        marked = self.argument(block, path)
+        return self.instances_from(block, path, self.argument(block, path))
+
+    def instances_from(self, block: Block, path: Path, marked: Value) -> Value:
+        """Return the instances that the value of count, for_each or enabled gives."""
         value = unmarked(marked)
         if isinstance(value, Unknown):
             return value
@@ -7012,7 +7058,7 @@ class ModuleInstance(Evaluator):
         if not (self.is_created(block) and (is_copy or is_surely_computed(kind, name))):
             return outside_value(OutsideKind.OBJECT, origin)
         value = outside_value(OutsideKind.OBJECT,
-                              origin._replace(reason="is unknown until apply", resource=address),
+                              origin._replace(reason=UNTIL_APPLY, resource=address),
                               ANY if name in ("result", "output", "name_servers") else STRING)
         value.not_null = f"{kind}.{name}" == "terraform_data.id"
         return value
@@ -8579,6 +8625,8 @@ def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int
 
 def sort_key(address: str) -> tuple[Any, ...]:
     """Return a key for Terraform's order: module, then data sources first, then type and name."""
+    if "[" in address:  # [2] stands before [10]
+        address = re.sub(r"\[(\d+)\]", lambda index: f"[{index[1]:0>9}]", address)
     module, rest = module_of(address)
     kind, _, name = rest.removeprefix("data.").partition(".")
     return module.split("."), not rest.startswith("data."), kind, name
@@ -9672,6 +9720,43 @@ def is_downloaded(spot: Spot) -> bool:
     return ".terraform" in spot.file.split(os.sep)
 
 
+def impossible_moves(causes: Causes) -> Iterator[Located]:
+    """Yield a finding for the moved blocks that the real tools refuse to plan."""
+    deps: Deps = {}
+    spots = {}
+    moves = moves_in(causes.config)
+    for move, block in moves.items():
+        for one, other in product(move.old.inwards()[:-1], move.new.inwards()[:-1]):
+            for ends in ((one, other), (one.with_key(None), other.with_key(None))):
+                if {Move(move.home, *ends), Move(move.home, *ends[::-1])} & moves.keys():
+                    yield block.spot, Finding(
+                        "loop", "error", str(move.old), str(move.new),
+                        Message("This moved block has to run both before and after the one between"
+                                f" {one} and {other}, so no plan can be made"),
+                        "Remove it, or write both of its addresses inside the same module.")
+                    break
+        old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
+        source, *calls = map(causes.block_of, [old, *module_paths(old)])
+        # A download may be stale, and a repeated module may have no instance of this name.
+        is_sure = not any(map(repetition_of, filter(None, calls)))
+        gets_key = source and move.new.key is not None and repetition_of(source)
+        if source and is_sure and not gets_key and not is_downloaded(source.spot):
+            yield block.spot, Finding(
+                "still-declared", "error", old, new,
+                Message(f"This block says that {old} has moved, but it is still declared, so no plan"
+                        " can be made"),
+                f"Remove the block of {old}, or give it another name if it is meant"
+                " to be a new one. Remove the moved block only if nothing has moved.")
+        deps.setdefault(old, set()).add(new)
+        deps.setdefault(new, set())
+        spots[old] = block.spot
+    for loop in find_cycles(deps):
+        yield spots[loop[0]], Finding(
+            "loop", "error", loop[0], loop[1],
+            Message(f"These moved blocks form a loop, so no plan can be made: {' -> '.join(loop)}"),
+            "Remove the moved block that no longer applies.")
+
+
 # === PLAN =============================================================================
 
 
@@ -9750,9 +9835,21 @@ SCHEMAS: dict[str, Schema] = {
         forms=dict.fromkeys(DURATIONS, DURATION), choice=DURATIONS, most=2)}
 
 
+DATA_SCHEMAS: dict[str, Schema] = {
+    "data.local_file": Schema(
+        arguments={"filename": None}, required={"filename"}, force_new=set(),
+        computed={"content", "content_base64", "id", *HASHES}, source="hashicorp/local",
+        kinds=dict.fromkeys(("filename", "content", "content_base64", "id", *HASHES), "string"))}
+
+
+def schema_of(type_name: str) -> Schema:
+    """Return the schema of a resource type, or of a data source such as data.local_file."""
+    return DATA_SCHEMAS.get(type_name) or SCHEMAS[type_name]
+
+
 def to_string(value: Value) -> Value:
     """Convert a number or bool to a string. Raise ValueError for a collection."""
-    if isinstance(sample_of(value), (list, dict, Typed)):
+    if isinstance(sample_of(value), COLLECTIONS):
         raise ValueError("string required.")
     return convert(value, STRING) if isinstance(value, (int, Decimal)) else value
 
@@ -9761,7 +9858,7 @@ def to_number(value: Value) -> Value:
     """Convert a numeric string to a number. Raise ValueError if the value cannot be one."""
     if isinstance(value, str) and re.fullmatch(r"[+-]?[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)?", value):
         return read_number(value)
-    if isinstance(sample_of(value), (bool, list, dict, Typed)) or isinstance(value, str):
+    if isinstance(sample_of(value), (bool, list, dict)) or isinstance(value, str):
         raise ValueError("a number is required.")
     return value
 
@@ -9776,25 +9873,27 @@ def to_map(value: Value) -> Value:
     result = Map()
     for key in sorted(found):
         try:
-            result[key] = to_string(found[key])
+            result[key] = to_string(unmarked(found[key]))
         except ValueError as error:
             raise ValueError(f'element "{key}": {error}') from None
     return value if isinstance(value, Unknown) else result
 
 
 CONVERSIONS: dict[str, Callable[[Value], Value]] = {
-    "string": to_string, "number": to_number, "map": to_map, "dynamic": lambda value: value}
+    "string": to_string, "number": to_number, "map": to_map}
 
 
 def convert_arguments(type_name: str, body: Attributes) -> tuple[Attributes, list[Problem]]:
     """Convert arguments to their schema types. Invalid ones are reported and become unknown."""
-    schema = SCHEMAS[type_name]
+    schema = schema_of(type_name)
     args = {}
     problems = [Problem(name, "Read-only attribute", f"Remove {name}: only the provider sets it.")
                 for name in sorted(schema.computed & body.keys()) if body[name] is not None]
     for name, default in schema.arguments.items():
+        value = body.get(name)
         try:
-            value = CONVERSIONS[schema.kinds[name]](body.get(name))
+            if value is not None and schema.kinds[name] != "dynamic":
+                value = CONVERSIONS[schema.kinds[name]](unmarked(value))
         except ValueError as error:
             value = UNKNOWN
             problems.append(Problem(name, "Incorrect attribute value type",
@@ -9808,7 +9907,7 @@ def convert_arguments(type_name: str, body: Attributes) -> tuple[Attributes, lis
 
 def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
     """Validate converted arguments as the provider would, skipping unknown values."""
-    schema = SCHEMAS[type_name]
+    schema = schema_of(type_name)
     found = CHECKS[type_name](args) if type_name in CHECKS else []
     problems = [problem for problem in found if problem.severity == "error"]
     given = [name for name in schema.choice if args[name] is not None]
@@ -9878,6 +9977,13 @@ class State:
         twin.deposed = {address: dict(found) for address, found in self.deposed.items()}
         return twin
 
+    def renamed(self, names: Mapping[str, str]) -> "State":
+        """Return a copy in which some objects have new addresses, their deposed ones too."""
+        twin = self.copy()
+        twin.objects = {names.get(old, old): found for old, found in twin.objects.items()}
+        twin.deposed = {names.get(old, old): found for old, found in twin.deposed.items()}
+        return twin
+
     def objects_of(self, address: str) -> dict[str, Instance]:
         """Return the current and deposed objects at an address. The current one's key is empty."""
         current = {"": self.objects[address]} if address in self.objects else {}
@@ -9908,7 +10014,7 @@ class State:
 
     def set_output(self, name: str, value: Value, sensitive: bool) -> None:
         """Store an output, or remove it if the value is null. Ignore unknown values."""
-        if value is None:
+        if unmarked(value) is None:
             self.outputs.pop(name, None)
         elif is_known(value):
             known = self.outputs.get(name, OutputValue(None))
@@ -9934,7 +10040,16 @@ def state_error(path: str, detail: str) -> StateError:
     return StateError("Unsupported state file", f"{path}: {detail}. Nothing was changed.")
 
 
-def read_state(text: str, path: str) -> State:
+def is_of_our_types(entry: Document) -> bool:
+    """Return whether minigraph can plan the objects in an entry of "resources"."""
+    if any("provider" in item for item in entry["instances"]):
+        return False  # these use OpenTofu's provider for_each
+    return entry["type"] in SCHEMAS if entry["mode"] == "managed" else (
+        f"{entry['mode']}.{entry['type']}" in DATA_SCHEMAS)
+
+
+def read_state(text: str, path: str,
+               is_ours: Callable[[Document], bool] = is_of_our_types) -> State:
     """Parse a state file, or raise StateError. An empty text gives an empty state."""
     if not text.strip():
         return State()
@@ -9959,27 +10074,27 @@ def read_state(text: str, path: str) -> State:
             state.outputs[name] = OutputValue(value, output.get("sensitive") is True, extra)
         for number, entry in enumerate(resources):
             place = f"in resources[{number}], "
-            read_resource_entry(state, entry)
+            read_resource_entry(state, entry, is_ours)
     except (RecursionError, *DAMAGE) as problem:
         raise state_error(path, f"{place}{damage(problem)}") from None
     return state
 
 
-def read_resource_entry(state: State, entry: Document) -> None:
+def read_resource_entry(state: State, entry: Document, is_ours: Callable[[Document], bool]) -> None:
     """Add a resource from a state file to ``state``. If unsupported, keep it as raw JSON."""
     mode, kind, name, instances = (entry[key] for key in ("mode", "type", "name", "instances"))
     if not all(isinstance(text, str) for text in (entry.get("module", ""), mode, kind, name)):
         raise ValueError('"module", "mode", "type" and "name" must be strings')
     if not (isinstance(instances, list) and all(map(is_instance, instances))):
         raise ValueError('"instances" is not a list of objects with attributes')
-    known = kind in SCHEMAS and mode == "managed" and "module" not in entry
-    if instances and all("provider" in item for item in instances):
-        known = False  # minigraph cannot plan resources that use OpenTofu's provider for_each
-    if not known or any("index_key" in item for item in instances):
+    if not is_ours(entry):
         state.foreign.append(entry)
         return
-    address = f"{kind}.{name}"
+    kind = f"data.{kind}" if mode == "data" else kind
     for item in instances:
+        address = carried_address(entry) + key_text(item.get("index_key"))
+        if not OBJECT_ADDRESS.fullmatch(address):
+            raise ValueError(f"{address} is not the address of an object")
         key = item.get("deposed", "")
         if key in state.deposed.get(address, {}) or not key and address in state.objects:
             raise ValueError(f"{address} is in the file twice")
@@ -9998,10 +10113,12 @@ def read_instance(type_name: str, raw: Document, provider: str) -> Instance:
     if rest.pop("schema_version", 0) != 0:
         raise ValueError("a newer provider wrote the object (its schema_version is not 0)")
     found = rest.pop("attributes")
-    kinds = SCHEMAS[type_name].kinds
+    kinds = schema_of(type_name).kinds
     rest.pop("deposed", None)
+    rest.pop("index_key", None)
     return Instance(
-        type_name, {name: decode(found.get(name), kinds[name]) for name in sorted(kinds)},
+        type_name, {name: None if found.get(name) is None else decode(found[name], kinds[name])
+                    for name in sorted(kinds)},
         tainted=rest.pop("status", None) == "tainted",
         dependencies=tuple(map(str, rest.pop("dependencies", None) or ())),
         create_before_destroy=rest.pop("create_before_destroy", None) is True,
@@ -10009,31 +10126,48 @@ def read_instance(type_name: str, raw: Document, provider: str) -> Instance:
         provider=str(provider), extra=rest)
 
 
+def type_in_state(kind: Value) -> Value:
+    """Return a sample of a type as a state file writes it. This is the reverse of ``type_of``."""
+    if isinstance(kind, str):
+        return ANY if kind == "dynamic" else PLAIN_TYPES[kind]
+    shape, inner = kind
+    if shape == "tuple":
+        return list(map(type_in_state, inner))
+    if shape == "object":
+        return {name: type_in_state(each) for name, each in inner.items()}
+    return collection_type(TYPE_FORMS[shape], type_in_state(inner))
+
+
 def decode(value: Value, kind: Value) -> Value:
-    """Decode a state file value of type ``kind``. For example, a set becomes a ``Typed``."""
-    if value is None or TYPES.get(type(value)) == kind:
+    """Return a value of a state file with its true type. For example, a set becomes a SetValue."""
+    if TYPES.get(type(value)) == kind:
         return value
+    if value is None:
+        return None if kind == "dynamic" else Null(type_in_state(kind))
     if kind == "dynamic" and isinstance(value, dict):
         return decode(value["value"], value["type"])
     if kind in ("string", "number", "map"):
         return CONVERSIONS[kind](value)
-    if kind == ["map", "string"]:
-        return to_map(value)
     if isinstance(kind, list) and len(kind) == 2:
         shape, inner = kind
         if shape == "tuple" and isinstance(value, list) and len(value) == len(inner):
             return [decode(*pair) for pair in zip(value, inner)]
         if shape == "object" and value.keys() == inner.keys():
             return {key: decode(value[key], inner[key]) for key in value}
-        if shape in ("list", "set", "map"):
-            return Typed(value, kind)
+        if shape == "map":
+            entries = {key: decode(item, inner) for key, item in value.items()}
+            return collection_like(type_in_state(kind), entries)
+        if shape in ("list", "set") and isinstance(value, list):
+            items = [decode(item, inner) for item in value]
+            sample = type_in_state(kind)
+            return set_of(items, sample) if shape == "set" else collection_like(sample, items)
     raise ValueError(f"{value!r} is not of the type {kind!r}")
 
 
 def plain(value: Value) -> Value:
-    """Convert a value to plain JSON data by unwrapping every ``Typed`` and ``Map`` in it."""
-    if isinstance(value, Typed):
-        return value.value
+    """Convert a value to plain JSON data by dropping the types of its collections and nulls."""
+    if isinstance(value, Null):
+        return None
     if isinstance(value, dict):
         return {key: plain(item) for key, item in value.items()}
     return [plain(item) for item in value] if isinstance(value, list) else value
@@ -10046,12 +10180,14 @@ def read_paths(raw: Value) -> tuple[Path, ...]:
         for path in raw or () if path)
 
 
-def write_path(path: Path) -> Value:
+def write_path(path: Path, attributes: Attributes) -> Value:
     """Return a path such as ("input", "password", 0) in the form that state files use."""
-    steps = [{"type": "get_attr", "value": path[0]}]
-    for step in path[1:]:
-        kind = "number" if isinstance(step, int) else "string"
-        steps.append({"type": "index", "value": {"value": step, "type": kind}})
+    steps = []
+    for depth, step in enumerate(path):
+        if isinstance(step, int) or isinstance(written_part(attributes, path[:depth])[0], Map):
+            steps.append({"type": "index", "value": {"value": step, "type": type_of(step)}})
+        else:
+            steps.append({"type": "get_attr", "value": step})
     return steps
 
 
@@ -10064,31 +10200,55 @@ def write_attribute(value: Value, kind: str) -> Value:
 
 def instance_document(instance: Instance, deposed: str = "") -> Document:
     """Serialize an object as an entry of "instances" in a state file."""
-    kinds = SCHEMAS[instance.type].kinds
+    kinds = schema_of(instance.type).kinds
     return {
         "schema_version": 0,
         "attributes": {name: write_attribute(value, kinds[name])
                        for name, value in instance.attributes.items()},
-        "sensitive_attributes": list(map(write_path, sorted(instance.sensitive, key=repr))),
+        "sensitive_attributes": [write_path(path, instance.attributes)
+                                 for path in sorted(instance.sensitive, key=repr)],
         **present(status="tainted" if instance.tainted else "", deposed=deposed,
                   dependencies=list(instance.dependencies),
                   create_before_destroy=instance.create_before_destroy),
         **(instance.extra or {})}
 
 
-def resource_document(state: State, address: str) -> Document:
-    """Serialize all objects at an address as an entry of "resources" in a state file."""
-    found = state.objects_of(address)
-    first, *_ = found.values()
-    kind, name = type_and_name(address)
-    return {
-        "mode": "managed", "type": kind, "name": name, "provider": first.provider,
-        "instances": [instance_document(instance, key) for key, instance in found.items()]}
+ResourceName = tuple[str, str, str, str]  # the module, mode, type and name, as a state file has them
+
+
+def resource_name(address: str) -> ResourceName:
+    """Return the parts of an object's address, without its own key."""
+    module, rest = module_of(address)
+    *data, kind, name = rest.partition("[")[0].split(".")
+    return module, "data" if data else "managed", kind, name
+
+
+def key_in(address: str) -> Value:
+    """Return the key at the end of an address, or None."""
+    return read_address(address).key if address.endswith("]") else None
+
+
+def resource_documents(state: State) -> Iterator[Document]:
+    """Yield the entries of "resources" in a state file. Each has all instances of one resource."""
+    ours = grouped(state.objects.keys() | state.deposed.keys(), resource_name)
+    others = grouped(state.foreign, lambda entry: (
+        entry.get("module", ""), entry["mode"], entry["type"], entry["name"]))
+    for resource in sorted({*ours, *others}):
+        yield from others.get(resource, ())
+        module, mode, kind, name = resource
+        instances = []
+        for address in sorted(ours.get(resource, ()), key=sort_key):
+            index = {} if key_in(address) is None else {"index_key": key_in(address)}
+            for deposed, instance in state.objects_of(address).items():
+                instances.append({**index, **instance_document(instance, deposed)})
+        if instances:
+            yield {**present(module=module), "mode": mode, "type": kind, "name": name,
+                   "provider": instance.provider, "instances": instances}
 
 
 SCALAR_TEXT: dict[type, Callable[[Any], str]] = {
     str: encode_basestring, Message: encode_basestring, int: str, Decimal: number_text,
-    NarrowNumber: number_text, type(None): lambda _: "null",
+    NarrowNumber: number_text, type(None): lambda _: "null", Unknown: lambda _: "null",
     bool: lambda value: "true" if value else "false"}
 
 
@@ -10118,6 +10278,13 @@ compact_json = json.JSONEncoder(  # serializes a value as one line of JSON
     ensure_ascii=False, check_circular=False, separators=(",", ":"), default=plain_number).encode
 
 
+def exact_line(value: Value) -> str:
+    """Return a value as one line of JSON, with all the digits of its fractions."""
+    line = compact_json(value)
+    may_have_fraction = re.search(r"[:,\[]-?(\d+[.e]|Infinity)", line)
+    return json_text(value).replace("\n", "") if may_have_fraction else line
+
+
 def state_pieces(state: State) -> Iterator[str]:
     """Yield the text of a state file in pieces, because the whole text may be 120 MB long."""
     outputs = {
@@ -10128,18 +10295,13 @@ def state_pieces(state: State) -> Iterator[str]:
         "version": 4, "terraform_version": TERRAFORM_VERSION, "serial": state.serial,
         "lineage": state.lineage, "outputs": outputs})
     tail = json_text({DIRECT: "direct", **state.rest} if state.direct else state.rest)
-    entries: list[tuple[tuple[str, ...], Value]] = [
-        (("", "managed", *type_and_name(address)), address)
-        for address in state.objects.keys() | state.deposed.keys()]
-    entries += [((entry.get("module", ""), entry["mode"], entry["type"], entry["name"]), entry)
-                for entry in state.foreign]
     yield head[:-len("\n}")] + ',\n  "resources": ['  # no closing brace yet: more keys follow
     before = "\n    "
-    for _, entry in sorted(entries, key=lambda item: item[0]):
-        document = resource_document(state, entry) if isinstance(entry, str) else entry
+    for document in resource_documents(state):
         yield before + json_text(document, "    ")
         before = ",\n    "
-    yield ("\n  ]," if entries else "],") + tail[len("{"):] + "\n"
+    has_entries = state.objects or state.deposed or state.foreign
+    yield ("\n  ]," if has_entries else "],") + tail[len("{"):] + "\n"
 
 
 def state_text(state: State) -> str:
@@ -10178,6 +10340,21 @@ def objects_in(state: Document) -> Iterator[tuple[str, Document, str]]:
             yield address, item, str(entry.get("provider") or item.get("provider") or "")
 
 
+def provider_address(type_name: str, host: str) -> str:
+    """Return a resource type's provider in state-file form: provider["HOST/hashicorp/local"]."""
+    source = schema_of(type_name).source
+    name = f"{host}/{source}" if source else "terraform.io/builtin/terraform"
+    return f'provider["{name}"]'
+
+
+def provider_host(state: State) -> str:
+    """Return the registry host of the state's providers, by default registry.terraform.io."""
+    named = [instance.provider for _, _, instance in state.every_object()]
+    named += [str(entry.get("provider")) for entry in state.foreign]
+    found = re.search('"([^/"]+)/hashicorp/', " ".join(named))
+    return found[1] if found else "registry.terraform.io"
+
+
 def new_id() -> str:
     """Return 16 random bytes in the form of a UUID."""
     code = os.urandom(16).hex()
@@ -10189,15 +10366,16 @@ def new_id() -> str:
 #   ->  Resource("terraform_data.a", "terraform_data", {"input": 1}, ...)
 
 # minigraph cannot plan these arguments. Terraform 1.16 added "store" to terraform_data.
-UNPLANNED = ("count", "for_each", "provider", "provisioner", "connection", "store", "_")
-META_ARGUMENTS = ("depends_on", "lifecycle", *UNPLANNED, "//")
+UNPLANNED = ("provider", "provisioner", "connection", "store", "_")
+META_ARGUMENTS = ("count", "for_each", "depends_on", "lifecycle", *UNPLANNED, "//")
 LIFECYCLE_SETTINGS = (*LIFECYCLE_FLAGS, "ignore_changes", "replace_triggered_by")
-# Lifecycle settings that are valid but cannot be planned. "//" is a JSON comment and is ignored.
-OTHER_SETTINGS = ("precondition", "postcondition", "enabled", "destroy", "action_trigger", "//")
+CONDITIONS = ("precondition", "postcondition")
+UNPLANNED_SETTINGS = ("destroy", "action_trigger")
+OTHER_SETTINGS = (*CONDITIONS, "enabled", *UNPLANNED_SETTINGS, "//")  # "//" is a comment in JSON
 
 
 class Resource(NamedTuple):
-    """A resource of one of the four types in ``SCHEMAS``, with its lifecycle settings."""
+    """A block of a type that minigraph plans, or one instance of it, with its lifecycle."""
 
     address: str
     type: str
@@ -10212,7 +10390,7 @@ class Resource(NamedTuple):
 def parse_resource(config: Config, block: Block) -> tuple[Resource, list[Diagnostic]]:
     """Parse a resource block. Return the resource and the errors for any invalid arguments."""
     kind = block.type
-    names = SCHEMAS[kind].kinds
+    names = schema_of(kind).kinds
     body = {name: value for name, value in block.body.items() if name not in META_ARGUMENTS}
     resource, problems = with_lifecycle(config, Resource(block.address, kind, body, block))
     for name, value in body.items():
@@ -10265,7 +10443,7 @@ def read_ignored(block: Block, settings: Body,
     names = settings.get("ignore_changes", [])
     found = []
     problems = []
-    schema = SCHEMAS[block.type]
+    schema = schema_of(block.type)
     if names in ("all", "${all}"):
         return tuple((name,) for name in schema.arguments), []
     for number, name in enumerate(names if isinstance(names, list) else [None]):
@@ -10281,17 +10459,13 @@ def read_ignored(block: Block, settings: Body,
 
 
 # --- what minigraph plans itself ------------------------------------------------------
-# a directory with terraform_data, locals and outputs  ->  Stack
-# a directory with a data source  ->  ConfigError that names the data source
+# a directory with terraform_data, variables and modules  ->  Stack
+# a directory with a provisioner  ->  ConfigError that names the provisioner
 
 # The advice to show for each feature that only terraform and tofu can plan.
 OUTSIDE = {
-    "count": "Write one resource block for each object: minigraph plans only simple examples.",
-    "for_each": "Write one resource block for each object: minigraph plans only simple examples.",
-    "variable": "Put the value into locals: minigraph plans only simple examples.",
-    "data": "Put the value into locals instead.",
-    "module": "Put the resources of the module into this directory instead.",
-    "expression": "minigraph evaluates only plain references, such as ${terraform_data.a.output}.",
+    "data": "The only data source that minigraph reads is local_file.",
+    "missing module": 'Its files are not here. Run "tofu get" or "terraform get" to fetch them.',
     "resource type": f"For learning, minigraph plans only {', '.join(SCHEMAS)}. For other types,"
                      ' run "terraform plan -out=plan.out", then "minigraph order -plan=plan.out".',
     "backend": "Remove the block: minigraph keeps the state in the file terraform.tfstate.",
@@ -10299,7 +10473,7 @@ OUTSIDE = {
 
 
 class Outside(NamedTuple):
-    """One use of a feature that minigraph cannot plan, such as "count"."""
+    """One use of a feature that minigraph cannot plan, such as "provisioner"."""
 
     what: str
     address: str
@@ -10307,26 +10481,28 @@ class Outside(NamedTuple):
 
 
 class Stack(NamedTuple):
-    """A root module that can be planned: it uses only ``SCHEMAS`` types and plain references."""
+    """A configuration that can be planned, with the blocks of all its modules by their nodes."""
 
     config: Config
-    resources: dict[str, Resource]
-    locals: dict[str, Block]
-    outputs: dict[str, Block]
+    resources: dict[str, Resource]  # data sources too
+    blocks: dict[str, Block]
 
 
 def plannable(config: Config) -> Stack:
     """Convert a configuration to a ``Stack``. Raise ConfigError if any part cannot be planned."""
-    problems = config.problems or refusals(outside(config))
-    resources = {}
-    if not problems:
-        for block in config.of_kind("resource"):
-            resources[block.address], found = parse_resource(config, block)
-            problems += found
+    scopes = scopes_in(config)
+    problems = [problem for module in modules_of(scopes) for problem in module.problems]
+    problems = problems or refusals([each for scope in scopes for each in outside(scope)])
+    stack = Stack(config, {}, {})
+    for scope in () if problems else scopes:
+        for address, block in scope.config.blocks.items():
+            stack.blocks[scope.prefix + address] = block
+            if block.kind in RESOURCES:
+                stack.resources[scope.prefix + address], found = parse_resource(scope.config, block)
+                problems += found
     if problems:
         raise ConfigError(placed(problems, config.sources))
-    return Stack(config, resources, {block.address: block for block in config.of_kind("local")},
-                 {block.address: block for block in config.of_kind("output")})
+    return stack
 
 
 def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
@@ -10345,39 +10521,45 @@ def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     return problems
 
 
-def outside(config: Config) -> list[Outside]:
-    """Return everything in a root module that minigraph does not plan."""
-    found = []
+def outside(scope: Scope) -> Iterator[Outside]:
+    """Yield everything in one module that minigraph does not plan."""
+    config = scope.config
     for block in [*config.blocks.values(), *config.others]:
         kind = block.kind
-        address = block.address or block.kind
-        if kind == "resource" and type_and_name(address)[0] not in SCHEMAS:
-            found.append(Outside("resource type", address, block.spot))
-        elif kind in ("resource", "local", "output"):
-            found += outside_in(block)
-        elif kind == "terraform":
+        address = scope.prefix + (block.address or kind)
+        is_other_data = kind == "data" and block.type not in DATA_SCHEMAS
+        sets_provider_up = kind == "provider" and block.body.keys() - {"//", "version"}
+        if kind == "resource" and block.type not in SCHEMAS:
+            yield Outside("resource type", address, block.spot)
+        elif is_other_data or sets_provider_up or kind in ("import", "ephemeral", "action"):
+            yield Outside(kind, address, block.spot)
+        elif kind == "module" and not config.modules.get(block.address):
+            yield Outside("missing module", address, block.spot)
+        elif kind == "terraform" and not scope.parent:  # only the root module has a state
             stores = [("backend", labels)
                       for labels, _, _ in nested_blocks(block.body, "backend", 1)]
             stores += [(name, ()) for name in ("cloud", "encryption") if name in block.body]
-            found += [Outside("backend", name, spot_inside(block, (name,)))
-                      for name, labels in stores if labels != ("local",)]
-        elif kind != "provider" or block.body.keys() - {"//"}:
-            found.append(Outside(kind, address, block.spot))
-    for block, path in config.expressions:
-        is_ours = block.kind in ("local", "output") or block.type in SCHEMAS
-        if is_ours and path[0] not in NO_REFERENCES.get(block.kind, ()):
-            found.append(Outside("expression", block.address, spot_inside(block, path)))
-    return found
+            yield from (Outside("backend", name, spot_inside(block, (name,)))
+                        for name, labels in stores if labels != ("local",))
+        else:
+            for path in unplanned_parts(block):
+                what = "a data source in a check" if kind == "check" else path[-1]
+                yield Outside(what, address, spot_inside(block, path))
 
 
-def outside_in(block: Block) -> list[Outside]:
-    """Return the features in a block that minigraph cannot plan, such as count."""
-    refused = {"resource": UNPLANNED, "output": ("precondition",)}.get(block.kind, ())
-    places = [(name,) for name in refused if name in block.body]
-    places += [(*path, name) for _, settings, path in nested_blocks(block.body, "lifecycle")
-               for name in settings if name in OTHER_SETTINGS]
-    return [Outside(path[-1], block.address, spot_inside(block, path)) for path in places
-            if path[-1] != "//"]
+def unplanned_parts(block: Block) -> list[Path]:
+    """Return the paths to the features in a block that minigraph cannot plan."""
+    if block.kind in ("variable", "output"):
+        return [("ephemeral",)] if is_set(block, "ephemeral") else []
+    if block.kind == "check":
+        return [("data",)] if "data" in block.body else []
+    places: list[Path] = []
+    if block.kind in (*RESOURCES, "removed"):
+        places += [(name,) for name in UNPLANNED if name in block.body]
+    if block.kind in RESOURCES:
+        places += [(*path, name) for _, settings, path in nested_blocks(block.body, "lifecycle")
+                   for name in settings if name in UNPLANNED_SETTINGS]
+    return places
 
 
 # --- checking values ------------------------------------------------------------------
@@ -10397,25 +10579,56 @@ def at_fault(error: MinigraphError, address: str, block: Block | None,
             for item in error.diagnostics]
 
 
-def evaluate_argument(evaluator: Evaluator, block: Block, name: str) -> tuple[Value, set[Path]]:
+SECRET_DETAIL = "The value is sensitive, so the details are not shown."
+
+
+def without_marks(value: Value, path: Path, marks: set[Path]) -> Value:
+    """Return a value without its sensitive marks, and add the path of each to ``marks``."""
+    if isinstance(value, Sensitive):
+        marks.add(path)
+        value = value.value
+    if not isinstance(value, COLLECTIONS):
+        return value
+    steps = value if isinstance(value, dict) else range(len(value))
+    items = [without_marks(value[step], (*path, step), marks) for step in steps]
+    return collection_like(value, zip(steps, items) if isinstance(value, dict) else items)
+
+
+def with_mark(value: Value, path: Path) -> Value:
+    """Return a value in which the part at a path is sensitive, if there is such a part."""
+    if not path:
+        return as_sensitive(value)
+    inner, rest = written_part(value, path[:1])
+    if rest:
+        return value
+    marked = collection_like(value, value)
+    marked[path[0]] = with_mark(inner, path[1:])
+    return marked
+
+
+def evaluate_argument(evaluator: Evaluator, block: Block, name: str, written: Value,
+                      bound: Bound = UNBOUND) -> tuple[Value, set[Path]]:
     """Return the value of one argument and the paths to its sensitive parts."""
-    raw = block.body.get(name)
     try:
-        return evaluator.evaluate(raw, (name,)), evaluator.sensitive_paths(name, raw)
+        value = evaluator.evaluate(written, (name,), bound)
+        marks = evaluator.sensitive_paths(name, written)  # those that it was told with ``learn``
+        if not isinstance(value, str) and evaluator.work.contents(value).secret:
+            value = without_marks(value, (name,), marks)
+        return value, marks
     except MinigraphError as error:
         error.diagnostics = at_fault(error, block.address, block, (name,))
         raise
 
 
-def evaluate_arguments(evaluator: Evaluator,
-                       resource: Resource) -> tuple[Attributes, tuple[Path, ...]]:
+def evaluate_arguments(evaluator: Evaluator, resource: Resource,
+                       bound: Bound = UNBOUND) -> tuple[Attributes, tuple[Path, ...]]:
     """Return the values of a resource's arguments, and the paths to their sensitive parts."""
     body = {}
     paths = set()
     errors = []
-    for name in resource.body:
+    for name, written in resource.body.items():
         try:
-            body[name], hidden = evaluate_argument(evaluator, resource.block, name)
+            body[name], hidden = evaluate_argument(evaluator, resource.block, name, written, bound)
             paths |= hidden
         except ConfigError as error:
             errors += error.diagnostics
@@ -10424,7 +10637,7 @@ def evaluate_arguments(evaluator: Evaluator,
     args, problems = convert_arguments(resource.type, body)
     for argument, summary, detail in problems or check_arguments(resource.type, args):
         if (argument,) in paths:
-            detail = "The value is sensitive, so the details are not shown."
+            detail = SECRET_DETAIL
         path = (argument if argument in resource.body else "}",)
         errors.append(wrong(resource.block, path, summary, detail))
     if errors:
@@ -10432,37 +10645,32 @@ def evaluate_arguments(evaluator: Evaluator,
     return args, tuple(sorted(paths, key=repr))
 
 
-def evaluate_value(evaluator: Evaluator, block: Block) -> Value:
-    """Return the value of a local or an output, and store it in the evaluator."""
-    name = "value" if block.kind == "output" else block.name
-    value, hidden = evaluate_argument(evaluator, block, name)
-    evaluator.learn(block.address, value, tuple(path[1:] for path in hidden))
-    return value
+ATTRIBUTE_TYPES = {"string": STRING, "number": NUMERIC, "map": Map(), "dynamic": ANY}
 
 
 @cached_for_one_command
 def unknown_object(kind: str) -> Attributes:
     """Return an unknown value for each attribute of a resource type."""
-    samples = {"string": "", "number": 0}
-    return {name: Unknown(samples.get(form)) for name, form in SCHEMAS[kind].kinds.items()}
+    return {name: Unknown(ATTRIBUTE_TYPES[form]) for name, form in schema_of(kind).kinds.items()}
 
 
-class PlainEvaluator(Evaluator):
-    """The evaluator of the engine. validate uses it too, so it judges only what "plan" accepts."""
+def judged_part(written: Value) -> Value:
+    """Return an argument in which all but text and plain references is unknown.
 
-    def template(self, text: str, bound: Bound = UNBOUND) -> Value:
-        """Evaluate a template in which everything but text and plain references is unknown."""
-        parts = parse_template(text)
-        if len(parts) == 1 and not isinstance(parts[0], str):  # "${a.b}" alone keeps its type
-            value = self.resolve(parts[0])
-            self.work.contents(value)
-            return value
-        return self.plain_text(parts)
+    validate judges no more than that, because it has to accept stacks of any type and release.
+    """
+    if isinstance(written, str):
+        parts = parse_template(written) if "{" in written else ()
+        return Unknown(STRING if len(parts) > 1 else ANY) if None in parts else written
+    if isinstance(written, dict):
+        return {judged_part(key): judged_part(item) for key, item in written.items()}
+    is_list = isinstance(written, list) and not isinstance(written, Repeated)
+    return list(map(judged_part, written)) if is_list else written
 
 
 def check_values(config: Config) -> list[Diagnostic]:
     """Return the errors in all values that minigraph can compute before anything runs."""
-    evaluator = PlainEvaluator()
+    evaluator = Evaluator()
     found = []
     needs = {address: {target for target, _ in edges_of(config, address)
                        if target in config.blocks and target != address and target[:7] != "module."}
@@ -10478,10 +10686,14 @@ def check_values(config: Config) -> list[Diagnostic]:
                 for use in resource.triggers:
                     evaluator.resolve(use.reference)
                 if not problems:
-                    evaluate_arguments(evaluator, resource)
+                    body = judged_part(resource.body)
+                    evaluate_arguments(evaluator, resource._replace(body=body))
             elif block.kind in ("local", "output"):
+                name = "value" if block.kind == "output" else block.name
+                written = judged_part(block.body.get(name))
                 with suppress(LimitReached):  # it stays unknown, and "plan" reports the limit
-                    evaluate_value(evaluator, block)
+                    value, _ = evaluate_argument(evaluator, block, name, written)
+                    evaluator.learn(address, value, ())
         except MinigraphError as error:
             found += at_fault(error, address, block, ("lifecycle",))
     return found
@@ -10511,6 +10723,431 @@ def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> list[
     return found
 
 
+# --- what a plan reads ----------------------------------------------------------------
+# file("a.txt") in a plan  ->  PlanFiles.answers {("file", "a.txt"): "its text"}, kept for the apply
+
+
+def with_patience(run: Callable[..., Value], *texts: str) -> Value:
+    """Call a function on a regular expression, also one that a question would not dare to try.
+
+    Most patterns that could backtrack for very long do not, as in ^[a-z]+(-[a-z]+)*$.
+    """
+    def give_up(*_: object) -> None:
+        raise NotComputed
+    with suppress(NotComputed):
+        return run(*texts)
+    handler = signal.signal(signal.SIGVTALRM, give_up)
+    signal.setitimer(signal.ITIMER_VIRTUAL, MAX_MATCH_SECONDS)
+    try:
+        return run(*texts, math.inf)
+    finally:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+        signal.signal(signal.SIGVTALRM, handler)
+
+
+class PlanFiles(Files):
+    """The files, the clock and the machine, as the engine sees them.
+
+    Each answer is kept, and is saved with the plan, so that the apply does what the plan showed.
+    """
+
+    def __init__(self, directory: str) -> None:
+        super().__init__(directory)
+        self.answers: dict[tuple[str, ...], Value] = {}  # by the function and its arguments
+        self.is_applying = False
+
+    def path(self, name: str) -> str:
+        """Return where a file is. Unlike a question, the engine may read anywhere."""
+        return os.path.normpath(os.path.join(self.directory, os.path.expanduser(name)))
+
+    def content(self, name: str) -> bytes:
+        """Return a file's content, or raise UnreadableFile."""
+        try:
+            check_size(os.path.getsize(self.path(name)))
+            return read_bytes(self.path(name))
+        except FileNotFoundError:
+            raise UnreadableFile("is not there") from None
+        except OSError as error:
+            raise UnreadableFile(f"cannot be read: {reason_of(error)}") from None
+
+    def answer(self, name: str, ask: Callable[..., Value], *arguments: str) -> Value:
+        """Return what a function gave when it was first called with these arguments."""
+        question = (name, *arguments)
+        if question not in self.answers:
+            try:
+                self.answers[question] = ask(*arguments)
+            except UnreadableFile as error:  # try() may have fallen back because of it
+                self.answers[question] = {"fault": error.fault}
+        found = self.answers[question]
+        if isinstance(found, dict):
+            raise UnreadableFile(found["fault"])
+        return SetValue(found) if name == "fileset" else found
+
+    def at_apply(self, name: str, make: Callable[[], str]) -> Value:
+        """Return a value that is another one each time, and is therefore unknown in a plan."""
+        late = Unknown(STRING, Origin(f"{name}()", UNTIL_APPLY, "the apply")).but(not_null=True)
+        return make() if self.is_applying else late
+
+    def begin_apply(self, written: Iterable[str]) -> None:
+        """Forget what the plan has read of the files that the apply itself is going to write."""
+        paths = set(map(self.path, written))
+        self.answers = {question: found for question, found in self.answers.items()
+                        if paths.isdisjoint(map(self.path, question[1:]))}
+        self.texts.clear()
+        self.checksums.clear()
+        self.is_applying = True
+
+    def functions(self) -> dict[str, Function]:
+        """Return the functions that the engine has besides FUNCTIONS, or in their place."""
+        def now() -> str:
+            return time_text(time.time())
+        kept = {**super().functions(), **functions_from({
+            "pathexpand(string) -> string": os.path.expanduser, "plantimestamp() -> string": now})}
+        return {
+            **{name: each._replace(run=partial(self.answer, name, each.run))
+               for name, each in kept.items()},
+            **{name: FUNCTIONS[name]._replace(run=partial(with_patience, FUNCTIONS[name].run))
+               for name in ("regex", "regexall", "replace")},
+            **functions_from({
+                "element(sequence whole) -> value, outline":  # OpenTofu takes a negative index
+                    lambda items, index: element_at(items, index % (len(items) or 1)),
+                "timestamp() -> string": partial(self.at_apply, "timestamp", now),
+                "uuid() -> string": partial(self.at_apply, "uuid", new_id)})}
+
+
+# --- the evaluator of the engine ------------------------------------------------------
+# upper(random_pet.a.id)  ->  unknown in the plan, and "CALM-OTTER" once the apply has made the pet
+
+
+class Uncomputable(ConfigError):
+    """The engine lacks a corner of the language. This never makes try() fall back."""
+
+    def __init__(self, what: str, hint: str = "") -> None:
+        super().__init__(f"minigraph cannot compute {what}", f"{hint}If tofu or terraform accepts"
+                         " it, use that tool for this stack, or write the value in another way.")
+
+
+class EngineModule(ModuleInstance):
+    """One instance of a module in a plan or an apply. It differs from that of the questions so:
+
+    1. An object has the attributes that were planned or applied so far.
+    2. A value is unknown only if the apply is going to tell it.
+    3. All else that a question leaves open is an error, since a doubt could end as a deletion.
+    """
+
+    def __init__(self, config: Config, inputs: Inputs, parent: ModuleInstance | None = None,
+                 call: Block | None = None, key: Value = None) -> None:
+        super().__init__(config, inputs, parent, call, key)
+        # The attributes of each object and their sensitive paths, by its block and its key.
+        self.objects: dict[tuple[str, Value], tuple[Attributes, tuple[Path, ...]]] = {}
+        self.changes: dict[tuple[str, Value], Change] = {}  # what the plan does to each of them
+        self.altered: set[str] = set()  # the blocks of which it updates or replaces an object
+        if parent:
+            self.known_before = {**parent.known_before, "module": self.known_before["module"]}
+
+    # 1. Objects
+
+    def set_object(self, block: Block, key: Value, attributes: Attributes,
+                   sensitive: tuple[Path, ...]) -> None:
+        """Store the attributes of an object, for the expressions that refer to it."""
+        self.objects[block.address, key] = attributes, sensitive
+        self.work.values.pop((self, self.prefix + block.address), None)
+
+    def attribute(self, block: Block, key: Value, name: str) -> Value:
+        """Return an attribute of an object, with its type and its sensitive marks."""
+        attributes, sensitive = self.objects[block.address, key]
+        value = attributes[name]
+        if value is None:
+            value = convert(None, ATTRIBUTE_TYPES[schema_of(block.type).kinds[name]])
+        elif isinstance(value, Unknown) and value.origin is NO_ORIGIN:
+            address = self.address_of(block, key)
+            value = Unknown(value.sample, Origin(f"{address}.{name}", UNTIL_APPLY, address))
+            value.not_null = name == "id" and block.type == "terraform_data"
+        for path in sorted(sensitive, key=len, reverse=True):
+            if path[0] == name:
+                value = with_mark(value, path[1:])
+        return value
+
+    def instance_value(self, block: Block, key: Value) -> Value:
+        """Return all attributes of an object, or all outputs of one instance of a module."""
+        if child := self.child(block, key):
+            return {each.name: child.value_of(each) for each in child.config.of_kind("output")}
+        if (block.address, key) not in self.objects:
+            address = self.address_of(block, key)
+            return unknown_because(address, "does not exist, and is not in this plan", address)
+        attributes, _ = self.objects[block.address, key]
+        return {name: self.attribute(block, key, name) for name in attributes}
+
+    def block_value(self, block: Block) -> Value:
+        """Compute what ``value_of`` returns."""
+        if block.kind not in ("module", *RESOURCES):
+            return super().block_value(block)
+        objects = {key: self.instance_value(block, key) for key in self.instances(block)}
+        if not block.is_repeated:
+            return objects.get(None)
+        whole = list(objects.values()) if "count" in block.body else objects
+        self.work.admit(whole, objects.values())
+        return whole
+
+    def resolve(self, part: Part) -> Value:
+        """Return the value of a reference, and compute no more than the graph has waited for.
+
+        module.a.x waits for that one output, so the others may well be unknown yet.
+        """
+        block = declared(self.config, part) if isinstance(part, Reference) else None
+        if block and isinstance(part, Reference) and block.kind in ("module", *RESOURCES):
+            steps = part.steps if block.is_repeated else (None, *part.steps)
+            if steps and steps[0] in self.instances(block):
+                key, *rest = steps
+                return self.part_of_instance(block, key, rest, part.text)
+        return super().resolve(part)
+
+    def part_of_instance(self, block: Block, key: Value, steps: list[Value], text: str) -> Value:
+        """Return what some steps lead to in an object, or in the outputs of a module."""
+        if steps and block.kind == "module":
+            return follow(self.output(block, key, steps[0]), steps[1:], text)
+        attributes, _ = self.objects.get((block.address, key), ({}, ()))
+        if steps and steps[0] in attributes:
+            return follow(self.attribute(block, key, steps[0]), steps[1:], text)
+        return follow(self.instance_value(block, key), steps, text)
+
+    # 2. Unknown values
+
+    def values_used(self, node: Expression, bound: Bound) -> list[Value]:
+        """Return what an expression refers to. Of a faulty reference, return all that it names."""
+        found = []
+        for reference in references_in(node):
+            name, *steps = reference.whole or ("",)
+            block = declared(self.config, reference)
+            if name in bound:
+                found.append(written_part(bound[name], tuple(steps))[0])
+            elif block:
+                try:
+                    found.append(self.resolve(reference))
+                except (InvalidValue, *CORNERS):
+                    found.append(self.value_of(block))
+        return found
+
+    def uncomputed(self, node: Expression, bound: Bound) -> Value:
+        """Raise Uncomputable, unless the apply can try again with values that are unknown now."""
+        used = self.values_used(node, bound)
+        if not is_known(used):
+            return unknown_from("opaque", self.opened(used, deeply=True))
+        if node.kind == "conditional":
+            raise Uncomputable("this conditional", "Check that both results have the same type. ")
+        if node.kind == "call":
+            raise Uncomputable(f"{node.value}() for these arguments", "Check their values. ")
+        raise Uncomputable("this expression", "Check its values, as for a division by zero. ")
+
+    def possible_result(self, node: Expression, bound: Bound) -> Value:
+        """Return a result that a conditional may not choose. Of one that fails, the type counts."""
+        saw_secret = self.work.saw_secret
+        try:
+            return self.compute(node, bound)
+        except (InvalidValue, Uncomputable):
+            if node.kind in ("tuple", "object"):
+                parts = [self.possible_result(part, bound) for part in node.parts]
+                return parts if node.kind == "tuple" else dict(zip(map(str, parts[::2]), parts[1::2]))
+            return STRING if node.kind == "template" else ANY
+        finally:
+            self.work.saw_secret = saw_secret
+
+    def unchosen_result(self, node: Expression, bound: Bound) -> Value:
+        """Return the result that is not chosen. In OpenTofu, its mark goes to the other one."""
+        return self.opened(self.possible_result(node, bound))
+
+    def attempt(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of try() or can(). What is partly unknown may still fail later."""
+        for part in node.parts:
+            try:
+                value = self.compute(part, bound)
+            except InvalidValue:
+                self.work.saw_secret = False  # the real tools do not mark what try() falls back to
+                continue
+            if self.work.contents(value).unknown:
+                return unknown_from(node.value, [value], BOOL if node.value == "can" else ANY)
+            return value if node.value == "try" else True
+        require(node.value == "can", "an argument that succeeds")
+        return False
+
+    def compute_call(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of f(a, b). Only the engine knows each mark that the real tools have."""
+        if node.value not in ("issensitive", "ephemeralasnull", "nonsensitive"):
+            return super().compute_call(node, bound)
+        require(len(node.parts) == 1, "another number of arguments")
+        value = self.compute(node.parts[0], bound)
+        if node.value != "issensitive":
+            is_opened = node.value == "nonsensitive" and isinstance(value, Sensitive)
+            return value.value if is_opened else value
+        if isinstance(value, Unknown):
+            return unknown_from(node.value, [value], BOOL)
+        return isinstance(value, Sensitive)
+
+    # 3. Errors
+
+    def apply(self, name: str, values: list[Value]) -> Value:
+        """Call a function, or raise Uncomputable where a question would get an unknown value."""
+        if name not in FUNCTIONS and name not in self.functions and name not in TEMPLATE_FUNCTIONS:
+            raise Uncomputable(f"{name}()")
+        found = super().apply(name, values)
+        if name in ("yamldecode", "jsondecode") and is_known(values) and not is_known(found):
+            raise NotComputed
+        return found
+
+    def template(self, text: str, bound: Bound = UNBOUND) -> Value:
+        """Evaluate a template. An error names the part that fails, and quotes no secret."""
+        tree = tree_of(text)
+        try:
+            return self.compute(tree, bound)
+        except InvalidValue as error:
+            summary, detail, *_ = error.diagnostics[0]
+            if error.origin:
+                detail = f"{error.origin.name} {error.origin.reason}"
+            if error.node and error.node.text and error.node.text not in detail:
+                detail = f"In {shortened(' '.join(error.node.text.split()), MOST_SHOWN)}: {detail}"
+            secrets = [leaf for leaf in leaves_of(self.values_used(tree, bound))
+                       if isinstance(leaf, Sensitive) and unmarked(leaf) is not None]
+            if secrets or any(node.value == "sensitive" for node in nodes_in(tree)):
+                detail = SECRET_DETAIL
+            raise ConfigError(summary, detail if detail[-1] in ".?" else f"{detail}.") from None
+
+    def argument(self, block: Block, path: Path, key: Value = None, more: Bound = UNBOUND) -> Value:
+        """Return the value of an argument in one instance of a block, or raise its error."""
+        written, rest = written_part(block.body, path)
+        try:
+            bound = {**self.bound_in(block, key), **more}
+            value = None if rest else self.evaluate(written, path, bound)
+            self.work.contents(value)
+            return value
+        except MinigraphError as error:
+            raise ConfigError(at_fault(error, self.address_of(block, key), block, path)) from None
+
+    def placed(self, name: str, block: Block, path: Path, compute: Computation) -> Value:
+        """Return a value that is computed only once. If it has an error, raise that each time."""
+        def value_or_error() -> Value:
+            try:
+                return compute()
+            except MinigraphError as error:
+                return ConfigError(at_fault(error, self.address_of(block), block, path))
+            except (RecursionError, *CORNERS):
+                return ConfigError(at_fault(Uncomputable(name), self.address_of(block), block, path))
+        value = self.work.remembered(self, self.prefix + name, value_or_error)
+        if isinstance(value, ConfigError):
+            raise ConfigError(value.diagnostics)
+        return value
+
+    def error(self, block: Block, path: Path, summary: str, detail: str,
+              key: Value = None) -> ConfigError:
+        """Return an error about one part of a block in this module."""
+        return ConfigError(Diagnostic(summary, detail, spot_inside(block, path),
+                                      address=self.address_of(block, key)))
+
+    def variable(self, block: Block) -> Value:
+        """Return the value of a variable. Raise an error if it has none, or one of another type."""
+        name = block.name
+        spot = spot_inside(self.call, (name,)) if self.call else block.spot
+        try:
+            value = super().variable(block)
+        except (InvalidValue, NotComputed) as error:
+            wanted = error.diagnostics[0].detail if isinstance(error, InvalidValue) else (
+                "its elements need to have one type")
+            raise ConfigError(Diagnostic(
+                f"Invalid value for {self.address_of(block)}",
+                f"The value does not fit the type of the variable: {wanted}.", spot)) from None
+        is_missing = isinstance(value, Unknown) and (
+            value.origin.reason == NOT_GIVEN or not self.parent)
+        if not is_missing:
+            return value
+        if self.parent or name in self.inputs.variables and value.origin.reason == NOT_GIVEN:
+            detail = "It is null, but has nullable = false and no default. Give it another value."
+        elif value.origin.reason == NOT_GIVEN:
+            detail = (f"minigraph never asks for a value. Pass -var={name}=VALUE or -var-file=FILE,"
+                      f" set TF_VAR_{name}, or write it into terraform.tfvars.")
+        else:
+            detail = f"It needs {value.origin.told}."
+        raise ConfigError(Diagnostic(f"No value for {self.address_of(block)}", detail, spot))
+
+    def instances_from(self, block: Block, path: Path, marked: Value) -> Value:
+        """Return the instances that count, for_each or enabled gives, or raise an error."""
+        name = path[-1]
+        value = unmarked(marked)
+        refusal = partial(self.error, block, path, f"Invalid {name} argument")
+        if name != "count" and isinstance(marked, Sensitive):
+            raise refusal("It is sensitive, and the addresses of the instances would show it. If it"
+                          " is no secret, put nonsensitive() around it.")
+        if name == "for_each" and isinstance(value, list) and not isinstance(value, SetValue):
+            raise refusal("It is a list, but has to be a map or a set. Put toset() around it.")
+        try:
+            found = super().instances_from(block, path, marked)
+        except InvalidValue as error:
+            raise refusal(f"{error.diagnostics[0].detail.capitalize()}.") from None
+        if not isinstance(found, Unknown):
+            return found
+        source = found.origin.resource or found.origin.name.rpartition(".")[0]
+        advice = f", or first apply with this option:\n    {shell_word(f'-target={source}')}"
+        raise refusal(f"It needs {found.origin.told}, so the plan cannot tell which instances there"
+                      " are. Make it from values that are known before"
+                      + (advice if OBJECT_ADDRESS.fullmatch(source) else "."))
+
+    def check_conditions(self, block: Block, kind: str, key: Value = None) -> None:
+        """Raise an error for each condition of a kind that is false. An unknown one passes."""
+        failures = []
+        for path in condition_paths(block, kind):
+            more = {"self": self.instance_value(block, key)} if kind == "postcondition" else {}
+            holds = unmarked(self.argument(block, (*path, "condition"), key, more))
+            if isinstance(holds, Unknown) or holds is True or holds == "true":
+                continue
+            message = "The condition has to be true or false."
+            if holds is False or holds == "false":
+                message = self.argument(block, (*path, "error_message"), key, more)
+            if not isinstance(message, str):
+                message = "Its message is not shown, because it is sensitive or not a known text."
+            if kind == "validation" and not self.parent and block.name in self.inputs.variables:
+                message = f"{message.strip()}\nThe value is from {self.inputs.place(block.name)}."
+            failures += self.error(block, (*path, "condition"), FAILED_CONDITIONS[kind],
+                                   message.strip(), key).diagnostics
+        if failures:
+            raise ConfigError(failures)
+
+    def settle(self, block: Block) -> None:
+        """Compute and check a variable, a local, an output, or the instances of a module call."""
+        if block.kind == "module":
+            self.instances(block)
+            return
+        if block.kind == "output":
+            self.check_conditions(block, "precondition")
+        self.value_of(block)
+        if block.kind == "variable":
+            self.check_conditions(block, "validation")
+
+
+FAILED_CONDITIONS = {"validation": "Invalid value for variable", "assert": "Check failed",
+                     "precondition": "Precondition failed", "postcondition": "Postcondition failed"}
+
+
+def condition_paths(block: Block, kind: str) -> list[Path]:
+    """Return where a block has conditions of one kind. A resource has them in its lifecycle."""
+    if block.kind not in RESOURCES:
+        return [found.path for found in nested_blocks(block.body, kind)]
+    return [place + found.path for _, settings, place in nested_blocks(block.body, "lifecycle")
+            for found in nested_blocks(settings, kind)]
+
+
+def has_conditions(block: Block) -> bool:
+    """Return whether a resource or a data source has a precondition or a postcondition."""
+    return "lifecycle" in block.body and any(condition_paths(block, kind) for kind in CONDITIONS)
+
+
+def engine_root(config: Config, files: PlanFiles, cwd: str) -> EngineModule:
+    """Return the evaluator of a plan's root module."""
+    root = EngineModule(config, config.inputs)
+    root.functions = files.functions()
+    root.known_before.update(
+        cwd=files.answer("path.cwd", lambda: cwd),
+        workspace=files.answer("terraform.workspace", lambda: config.inputs.workspace or "default"))
+    return root
+
+
 # --- the change of one object ---------------------------------------------------------
 # prior {"input": 1}, arguments {"input": 2}  ->  Change("terraform_data.a", ..., "update", ...)
 
@@ -10520,7 +11157,7 @@ class Change(NamedTuple):
 
     address: str
     type: str
-    verb: str  # create, update, replace, delete or noop
+    verb: str  # create, update, replace, delete, forget, read or noop
     reason: str  # why the object is replaced, such as "the object is tainted"
     before: Attributes | None  # None if there was no object
     after: Attributes | None  # None after a delete; may hold unknown values
@@ -10544,33 +11181,35 @@ class OutputChange(NamedTuple):
 
 
 def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
-    """Return the names of the attributes to hide. If "input" is hidden, so is its copy "output"."""
+    """Return the names of the attributes to hide, with those that hold a copy of a hidden one."""
     names = {str(path[0]) for path in paths}
     if type_name in SCHEMAS:
-        names |= SCHEMAS[type_name].sensitive
+        names |= schema_of(type_name).sensitive
+    if type_name == "random_pet" and names & {"prefix", "separator"}:
+        names.add("id")
     return names | {"output"} if "input" in names else names
 
 
 def with_unknown_computed(type_name: str, args: Attributes,
                           before: Attributes | None = None) -> Attributes:
     """Return ``args`` plus the computed attributes. Attributes that may change are unknown."""
-    schema = SCHEMAS[type_name]
+    schema = schema_of(type_name)
     attributes = dict(args)
     for name in schema.computed:
         if before and name in schema.stable:
             attributes[name] = before[name]
         elif name != "output":
             attributes[name] = Unknown("")
-        elif args["input"] is not None or before:  # terraform_data copies input to output
-            attributes[name] = Unknown(sample_of(args["input"]))
+        elif unmarked(args["input"]) is not None or before:  # the output is a copy of the input
+            attributes[name] = Unknown(type_in_state(type_of(args["input"])))
         else:
-            attributes[name] = None
+            attributes[name] = args["input"]
     return dict(sorted(attributes.items()))
 
 
 def hidden_paths(type_name: str, paths: Iterable[Path]) -> tuple[Path, ...]:
     """Return ``paths`` plus the paths that the type's schema marks as sensitive, sorted."""
-    own = [(name,) for name in SCHEMAS[type_name].sensitive]
+    own = [(name,) for name in schema_of(type_name).sensitive]
     found = {repr(path): path for path in [*own, *paths]}
     return tuple(found[text] for text in sorted(found))
 
@@ -10591,11 +11230,14 @@ def with_prior(value: Value, prior: Value, path: Path) -> Value:
     if not path:
         return prior
     step = path[0]
-    if isinstance(value, Map) or isinstance(prior, Map) and value is None:
-        items = {**(value or {}), step: (prior or {}).get(step)}
-        return Map({name: item for name, item in items.items() if item is not None})
+    if len(path) == 1 and isinstance(prior if value is None else value, Map):
+        items = {name: item for name, item in as_map(value).items() if name != step}
+        items.update((name, item) for name, item in as_map(prior).items() if name == step)
+        return collection_like(prior if value is None else value, items)
+    if not isinstance(value, COLLECTIONS):
+        return value
     try:
-        kept = type(value)(value)
+        kept = collection_like(value, value)
         kept[step] = with_prior(value[step], prior[step], path[1:])
     except (LookupError, TypeError):
         return value
@@ -10610,13 +11252,17 @@ def only_adds_nulls(old: Value, new: Value) -> bool:
 
 
 def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | None,
-                  cbd: bool = False, requested: bool = False, triggered: bool = False) -> Change:
+                  cbd: bool = False, requested: bool = False, triggered: bool = False,
+                  bound: Bound = UNBOUND) -> Change:
     """Return the change that makes an object match its configuration.
 
     An unknown argument may turn out different, so it counts as changed and can force replacement.
     Pass ``requested`` if -replace names the object, ``triggered`` if replace_triggered_by fires.
+    ``bound`` has count.index and each.key, if the object is one of several instances.
     """
-    written, paths = evaluate_arguments(evaluator, resource)
+    written, paths = evaluate_arguments(evaluator, resource, bound)
+    hidden = hidden_paths(resource.type, paths)
+    was_hidden = hidden_paths(resource.type, prior.sensitive) if prior else ()
     args = without_ignored(resource, written, prior) if prior else written
     before = prior.attributes if prior else {}
     changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
@@ -10642,372 +11288,18 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | No
         reason = f"a change of {', '.join(forced)} forces replacement"
         code = "replace_because_cannot_update"
     else:
-        verb = "update" if changed else "noop"
-    if verb == "noop":
-        after = dict(before)
-    elif verb == "update":
-        after = with_unknown_computed(resource.type, args, before)
-    else:  # ignore_changes does not apply to a new object
+        verb = "update" if changed or hidden != was_hidden else "noop"
+    if verb in ("create", "replace"):  # ignore_changes does not apply to a new object
         after = with_unknown_computed(resource.type, written)
+    else:
+        after = with_unknown_computed(resource.type, args, before) if changed else dict(before)
     return Change(
         resource.address, resource.type, verb, reason, prior and before, after, cbd, forced,
-        action_reason=code, after_sensitive=hidden_paths(resource.type, paths),
-        before_sensitive=hidden_paths(resource.type, prior.sensitive) if prior else ())
+        action_reason=code, after_sensitive=hidden, before_sensitive=was_hidden)
 
 
-# --- planning -------------------------------------------------------------------------
-# Config, State, PlanOptions  ->  Plan with a Change for every object
-
-
-class PlanOptions(NamedTuple):
-    """The command-line options for a plan. ``mode`` is "normal", "destroy" or "refresh-only"."""
-
-    mode: str = "normal"
-    refresh: bool = True
-    targets: Sequence[str] = ()
-    excludes: Sequence[str] = ()
-    replaces: Sequence[str] = ()
-
-
-class Plan:
-    """Everything that planning found; ``changes`` and ``drift`` are sorted by address."""
-
-    def __init__(self, stack: Stack, state: State, options: PlanOptions, cwd: str = "") -> None:
-        self.stack = stack
-        self.options = options
-        self.mode = options.mode
-        self.partial = bool(options.targets or options.excludes)
-        self.before_refresh, self.prior = state, state.copy()  # only ``prior`` is refreshed
-        self.changes: list[Change] = []
-        self.drift: list[Change] = []
-        self.outputs: list[OutputChange] = []
-        self.errors: list[Diagnostic] = []
-        self.warnings: list[Diagnostic] = []
-        self.notes: list[str] = []  # messages about dependencies that were dropped to break loops
-        self.timestamp = ""
-        self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
-        self.deps: Deps = {}  # what each resource, local and output needs
-        self.configured: Deps = {}  # dependencies between resources, direct or through locals
-        self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
-        self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
-        self.create_before_destroy: set[str] = set()
-        self.evaluator = PlainEvaluator(cwd)
-        self.steps: StepGraph | None = None
-
-    def changed(self) -> list[Change]:
-        """Return the changes that do something."""
-        return [change for change in self.changes if change.verb != "noop"]
-
-    def does_nothing(self) -> bool:
-        """Return whether applying would change neither objects nor outputs."""
-        idle = all(output.verb == "noop" for output in self.outputs)
-        return idle and not (self.drift if self.mode == "refresh-only" else self.changed())
-
-
-# read(address, deposed key, instance) returns the object as it is now, or None if it is gone.
-Read = Callable[[str, str, Instance], Optional[Attributes]]
-
-
-def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd: str = "") -> Plan:
-    """Return the plan for a configuration. If the plan has ``errors``, it is incomplete."""
-    deps, causes = config_graph(stack.config)
-    plan = Plan(stack, state, options, cwd)
-    evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
-    if options.refresh or options.mode != "destroy":
-        # Planning finds errors only in the values it evaluates. If it may skip any, check them now.
-        unseen = (plan.partial or not evaluates or options.mode == "refresh-only"
-                  or any(resource.triggers for resource in stack.resources.values()))
-        plan.warnings += validated(stack.config, deps, causes, values=unseen)
-    plan.deps = within(deps, [*stack.resources, *stack.locals, *stack.outputs])
-    plan.configured = resource_graph(plan.deps)
-    plan.warnings += plan_warnings(options, stack, state)
-    plan.kept = kept_nodes(plan)
-    plan.create_before_destroy = effective_cbd(stack, plan.configured, plan.kept)
-    failed = refresh(plan, read) if options.refresh else set()
-    if evaluates:
-        plan_nodes(plan, failed)
-    if plan.errors:  # if the configuration itself has errors, raise those instead
-        validated(stack.config, deps, causes, values=True)
-    if options.mode == "destroy":
-        plan_destroy(plan)
-    elif options.mode == "normal":
-        plan_removed(plan)
-    if not plan.partial:
-        plan.outputs += [
-            OutputChange(name, "delete", output.value, None, output.sensitive)
-            for name, output in plan.prior.outputs.items()
-            if options.mode == "destroy" or f"output.{name}" not in stack.outputs]
-    plan.changes.sort(key=lambda change: (*sort_key(change.address), change.deposed))
-    plan.outputs.sort(key=lambda change: change.name)
-    plan.errors = placed(plan.errors, stack.config.sources)
-    return plan
-
-
-def plan_warnings(options: PlanOptions, stack: Stack, state: State) -> list[Diagnostic]:
-    """Return warnings about options, and about objects that minigraph does not plan.
-
-    Two cases are dangerous enough to raise an error: an -exclude that matches nothing, and a
-    resource without count whose objects in the state have keys.
-    """
-    found = []
-    if options.targets or options.excludes:
-        found.append(Diagnostic(
-            "Resource targeting is in effect", "This plan leaves out a part of the configuration."
-            " Plan again without -target and -exclude afterwards."))
-    known = {*stack.resources, *state.objects, *state.deposed}
-    given = {"exclude": options.excludes, "target": options.targets, "replace": options.replaces}
-    for option, addresses in given.items():
-        for address in [address for address in addresses if address not in known]:
-            found.append(Diagnostic(f"-{option}={address} matches nothing",
-                                    "Neither the configuration nor the state has such a resource."
-                                    + did_you_mean(address, known)))
-            if option == "exclude":
-                raise MinigraphError(found[-1])
-    others = [entry for entry in state.foreign if entry["mode"] == "managed" and entry["instances"]]
-    for entry in others:
-        resource = stack.resources.get(carried_address(entry))
-        if resource and options.mode == "normal":
-            keyed = [address for address, *_ in objects_in({"resources": [entry]})]
-            raise ConfigError(placed([Diagnostic(
-                "Instances with keys in the state",
-                f"The state holds {', '.join(keyed)}, but the resource has no count or for_each."
-                " minigraph cannot rename objects. Apply the configuration with terraform or"
-                f" tofu first, or run:\n    terraform state mv '{keyed[0]}' {resource.address}",
-                resource.block.spot, address=resource.address)], stack.config.sources))
-    if others:
-        found.append(Diagnostic(
-            "Objects left alone",
-            f"These objects stay as they are: {some(sorted(map(carried_address, others)), 3)}."
-            " minigraph cannot plan modules, count, for_each or most resource types. To change"
-            " these objects, use tofu or terraform."))
-    return [item._replace(severity="warning") for item in found]
-
-
-def effective_cbd(stack: Stack, deps: Deps, kept: set[str] | None = None) -> set[str]:
-    """Return the resources that are replaced with create_before_destroy.
-
-    A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
-    steps could form a loop. If ``kept`` is given, read the setting only from those resources.
-    """
-    asking = {name for name, resource in stack.resources.items() if resource.create_before_destroy}
-    if kept is not None:
-        asking &= kept
-    return asking | reachable(deps, *asking)
-
-
-def kept_nodes(plan: Plan) -> set[str]:
-    """Return the nodes to plan: all, or those that remain after -target or -exclude.
-
-    -target keeps the targets and their dependencies. -exclude drops the named resources and their
-    dependents. An output is kept if it depends on a resource and all its dependencies are kept.
-    """
-    deps = plan.deps
-    everything = {*deps, *plan.prior.objects, *plan.prior.deposed}
-    if not plan.partial:
-        return everything
-    kept = selected(plan, everything, invert(deps) if plan.options.excludes else deps)
-    backed = set(plan.stack.resources)  # grows to include every node that depends on a resource
-    for node in topological_order(deps):
-        if node in plan.stack.resources:
-            continue
-        if not backed.isdisjoint(deps[node]):
-            backed.add(node)
-        kept.discard(node)
-        if deps[node] <= kept and (node in plan.stack.locals or node in backed):
-            kept.add(node)
-    return kept
-
-
-def selected(plan: Plan, everything: set[str], taken_along: Deps) -> set[str]:
-    """Apply -target or -exclude to the named nodes and all nodes they reach in ``taken_along``."""
-    named = plan.options.excludes or plan.options.targets
-    found = reachable(taken_along, *named).union(named)
-    return everything - found if plan.options.excludes else everything & found
-
-
-def refresh(plan: Plan, read: Read) -> set[str]:
-    """Reread the objects to detect deleted ones. Return the addresses that could not be read."""
-    failed = set()
-    objects = [item for item in plan.prior.every_object() if item[0] in plan.kept]
-    for address, key, instance in sorted(objects, key=lambda item: (sort_key(item[0]), item[1])):
-        try:
-            if read(address, key, instance) is None:
-                plan.drift.append(deletion(address, key, instance))
-                plan.prior.take(address, key)
-        except MinigraphError as error:
-            failed.add(address)
-            plan.errors += error.diagnostics
-    return failed
-
-
-def plan_nodes(plan: Plan, failed: set[str]) -> None:
-    """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed."""
-    planned: dict[str, Change] = {}
-    only_shown = plan.mode == "refresh-only"
-    for address in topological_order(plan.deps):
-        if address not in plan.kept:
-            continue
-        if address in failed or not failed.isdisjoint(plan.deps[address]):
-            failed.add(address)
-            continue
-        try:
-            if address in plan.stack.locals:
-                evaluate_value(plan.evaluator, plan.stack.locals[address])
-            elif address in plan.stack.outputs:
-                output = plan_output(plan, address[len("output."):])
-                if is_known(output.after) or not only_shown:
-                    plan.outputs.append(output)
-            elif only_shown:
-                leave_object(plan, address)
-            else:
-                change = planned[address] = plan_node(plan, address, planned)
-                if plan.mode == "normal":
-                    plan.changes.append(change)
-                    guard(plan, change)
-        except MinigraphError as error:
-            failed.add(address)
-            if not only_shown:
-                plan.errors += error.diagnostics
-
-
-def leave_object(plan: Plan, address: str) -> None:
-    """Plan no change to an object. Outputs that refer to it get the values in the state."""
-    instance = plan.prior.objects.get(address)
-    if instance:
-        found = instance.attributes
-        plan.evaluator.learn(address, found, instance.sensitive)
-        plan.changes.append(Change(address, instance.type, "noop", "", found, found))
-
-
-def plan_node(plan: Plan, address: str, planned: dict[str, Change]) -> Change:
-    """Return the change of one resource, and store its planned attributes in the evaluator.
-
-    As in Terraform, a changed object keeps the dependencies recorded in the state. It also gets
-    the dependencies in the configuration, unless -refresh=false is given.
-    """
-    resource = plan.stack.resources[address]
-    prior = plan.prior.objects.get(address)
-    change = plan_resource(
-        plan.evaluator, resource, prior, cbd=address in plan.create_before_destroy,
-        requested=address in plan.options.replaces,
-        triggered=is_triggered(resource, planned, prior is None))
-    plan.evaluator.learn(address, change.after, change.after_sensitive)
-    is_changed = prior is not None and change.verb != "noop"
-    if is_changed:
-        plan.uses_stored.add(address)
-    if plan.options.refresh or not is_changed:
-        plan.uses_configured.add(address)
-    return change
-
-
-def is_triggered(resource: Resource, planned: dict[str, Change], new: bool) -> bool:
-    """Return whether a resource or attribute in replace_triggered_by is going to change.
-
-    As in OpenTofu 1.13, creating a listed resource counts, unless ``resource`` is also new. So does
-    adding or removing a listed attribute. An attribute missing both before and after is an error.
-    """
-    for use in resource.triggers:
-        reference = use.reference
-        change = planned.get(reference.target)
-        if not change or change.verb == "noop" or new and change.verb == "create":
-            continue
-        if not reference.steps or change.before is None:
-            return True
-        found = []
-        for side in (change.before, change.after):
-            try:
-                found.append(follow(side, reference.steps, reference.text))
-            except MinigraphError as error:
-                missing = error
-        if not found:
-            raise ConfigError(at_fault(missing, resource.address, resource.block, use.path))
-        if len(found) == 1 or not same(*found):
-            return True
-    return False
-
-
-def guard(plan: Plan, change: Change) -> None:
-    """Refuse a change that would destroy an object with prevent_destroy."""
-    resource = plan.stack.resources.get(change.address)
-    destroyed = change.verb in ("delete", "replace") and not change.deposed
-    if destroyed and resource and resource.prevent_destroy:
-        why = f" The reason is that {change.reason}." if change.reason else ""
-        raise MinigraphError(Diagnostic(
-            "Instance cannot be destroyed",
-            f"{change.address} has prevent_destroy set, but the plan would destroy it.{why}\n\n"
-            f"Remove prevent_destroy, or plan without this object:\n    -exclude={change.address}",
-            resource.block.spot, address=change.address))
-
-
-def plan_output(plan: Plan, name: str) -> OutputChange:
-    """Return the change of one root output, and store its new value in ``plan.prior``."""
-    output = plan.stack.outputs[f"output.{name}"]
-    sensitive = TRUTHS[output.body.get("sensitive", False)]
-    after = evaluate_value(plan.evaluator, output)
-    if output.address in plan.evaluator.marks and not sensitive:
-        raise ConfigError(Diagnostic(
-            "Output refers to sensitive values",
-            "Set sensitive = true in the output to confirm that this is intended.", output.spot))
-    stored = plan.before_refresh.outputs.get(name)
-    plan.prior.set_output(name, after, sensitive)
-    if not stored:
-        verb = "noop" if after is None else "create"
-        return OutputChange(name, verb, None, after, False, sensitive)
-    verb = "noop" if stored.sensitive == sensitive and same(stored.value, after) else "update"
-    return OutputChange(name, verb, stored.value, after, stored.sensitive, sensitive)
-
-
-def plan_removed(plan: Plan) -> None:
-    """Plan to destroy deposed objects, and objects that are no longer configured."""
-    for address, key, instance in plan.prior.every_object():
-        if address not in plan.kept:
-            continue
-        change = deletion(address, key, instance)
-        if key:
-            plan.changes.append(change)
-        elif address not in plan.stack.resources:
-            plan.changes.append(change._replace(action_reason="delete_because_no_resource_config"))
-            plan.uses_stored.add(address)
-
-
-def deletion(address: str, deposed: str, instance: Instance) -> Change:
-    """Return the change that destroys one object."""
-    return Change(address, instance.type, "delete", "", instance.attributes, None,
-                  instance.create_before_destroy, deposed=deposed,
-                  before_sensitive=hidden_paths(instance.type, instance.sensitive))
-
-
-def plan_destroy(plan: Plan) -> None:
-    """Plan to destroy all objects, or only the targets and the objects that need them."""
-    plan.uses_stored |= plan.prior.objects.keys() - plan.uses_configured
-    chosen = {*plan.prior.objects, *plan.prior.deposed}
-    if plan.partial:
-        needs = recorded_needs(plan)
-        chosen = selected(plan, chosen, needs if plan.options.excludes else invert(needs))
-    plan.changes = [deletion(*item) for item in plan.prior.every_object() if item[0] in chosen]
-    for change in plan.changes:
-        try:
-            guard(plan, change)
-        except MinigraphError as error:
-            plan.errors += error.diagnostics
-    plan.outputs = []
-    if plan.errors:
-        plan.changes = []
-
-
-def recorded_needs(plan: Plan) -> Deps:
-    """Return what each object needs, according to the configuration, the state or both."""
-    needs: Deps = {}
-    for graph, users in ((plan.configured, plan.uses_configured),
-                         (state_deps(plan.before_refresh), plan.uses_stored)):
-        for address in users & graph.keys():
-            needs.setdefault(address, set()).update(graph[address])
-    return needs
-
-
-# --- the apply graph ------------------------------------------------------------------
-# replace a (create_before_destroy), update b that needs a
-#   ->  {"b": {"a"}, "a (destroy)": {"a", "b"}, "a": set()}
+# --- from blocks to objects -----------------------------------------------------------
+# If a has count = 2 and b uses a[0], the graph is {"a[0]": set(), "a[1]": set(), "b": {"a[0]"}}.
 
 # Each create, update or destroy in a plan is one step. The rules below say why one step waits for
 # another. Steps that form a loop ignore the rules in GIVING_WAY, one by one, until it is broken.
@@ -11047,6 +11339,818 @@ class Needs(NamedTuple):
     # These steps do not wait for the objects in ``first`` to be destroyed. For example, a new
     # cluster cannot wait for a Kubernetes namespace to be deleted: deleting it needs the cluster.
     deaf: AbstractSet[str] = frozenset()
+
+
+def single_instances(scope: Scope, block: Block) -> Deps:
+    """Return the instances that a block refers to by key: {"aws_x.y": {"aws_x.y[0]"}}."""
+    single: Deps = {}
+    whole = set()
+    for target, use in needs_of(scope, block):
+        if use and use.reference.indexed and use.reference.steps[0] != "*":
+            single.setdefault(target, set()).add(target + key_text(use.reference.steps[0]))
+        else:
+            whole.add(target)
+    return {target: instances for target, instances in single.items() if target not in whole}
+
+
+def add_single_instances(deps: Deps, scope: Scope) -> None:
+    """Let each block of a module that refers only to aws_x.y[0] need a node of that name."""
+    for block in scope.config.blocks.values():
+        node = scope.prefix + block.address
+        single = single_instances(scope, block) if node in deps else {}  # skip check blocks
+        for target, instances in single.items():
+            deps[node] = deps[node] - {target} | instances
+            deps.update((instance, {target}) for instance in instances)
+
+
+def with_instances(steps: Sequence[Step], configured: Deps, modules_apart: bool) -> Deps:
+    """Return the graph of the configuration, with a node added for each create, update and read.
+
+    A block that refers to aws_x.y waits for all its instances. One that refers to aws_x.y[0] waits
+    only for that instance. If that instance is unchanged, it waits for all, as in Terraform.
+    With ``modules_apart``, the instances of a module run independently, as in OpenTofu.
+    """
+    graph = dict(configured)
+    every: Deps = {}  # maps each block to a set of both its instances and its dependencies
+    same_key: Deps = {}  # maps module.m.x.y[0] to {module.m[0].x.y[0], module.m[1].x.y[0], ...}
+    for step in steps:
+        own = step.name
+        if step.destroys:
+            continue
+        where = read_address(own)
+        graph[own] = configured.get(where.block, set())
+        if where.block != own:
+            every.setdefault(where.block, set(graph[own])).add(own)
+        keyed = where.block + key_text(where.key)
+        if keyed not in (where.block, own):
+            same_key.setdefault(keyed, set()).add(own)
+    graph.update({**every, **same_key})
+    if modules_apart:
+        part_module_instances(graph, [step.name for step in steps if not step.destroys], configured)
+    return graph
+
+
+def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -> None:
+    """Let each step wait only for those resources of its module that are in its own instance.
+
+    It still waits for all that such a resource needs, in every instance of the module.
+    """
+    inside = {name: read_address(name) for name in names if "[" in read_address(name).module}
+    keyed = {where.block + key_text(where.key)
+             for where in inside.values() if where.key is not None}
+    for name, where in inside.items():
+        graph.setdefault(f"{where.module}{where.resource} (all)", set()).add(name)
+    for name, where in inside.items():
+        needs = graph[name]
+        graph[name] = set()
+        for need in needs:
+            other = read_address(need)
+            if other.module != without_keys(where.module) or not is_resource(need):
+                graph[name].add(need)
+            elif need in keyed:
+                graph[name] |= inside.keys() & {where.module + other.resource + key_text(other.key)}
+            else:
+                graph[name] |= graph.keys() & {f"{where.module}{other.resource} (all)"}
+                graph[name] |= configured.get(other.block, set())
+
+
+def needs_of_objects(objects: Iterable[str], needs: Needs) -> Needs:
+    """Turn the blocks that some objects need into those of the objects that belong to the blocks.
+
+    Within a module, an object depends only on objects in the same instance, such as module.m["a"].
+    """
+    where = {address: read_address(address) for address in objects}
+    homes = {location.block: without_keys(location.module) for location in where.values()}
+    repeated = {homes[location.block] for location in where.values() if "[" in location.module}
+    onward = {f"from {block}": {f"every {block}", *(f"from {need}" for need in found)}
+              for block, found in needs.onward.items()}
+    for address, location in where.items():
+        here = f"{location.module}{location.resource} (all)"
+        onward.setdefault(here, set()).add(address)
+        onward.setdefault(f"every {location.block}", set()).add(here)
+    first = {}
+    behind = cache(lambda blocks: reachable(needs.onward, *blocks) | blocks)
+    for address, location in where.items():
+        home = homes[location.block]
+        listed = needs.first.get(address, set())
+        if needs.onward and home not in repeated:
+            first[address] = {f"from {need}" for need in listed}
+            continue
+        first[address] = {
+            f"{location.module}{need[len(home):]} (all)"
+            if homes[need] == home else f"every {need}"
+            for need in homes.keys() & (behind(frozenset(listed)) if needs.onward else listed)}
+    return needs._replace(first=first, onward=onward)
+
+
+# --- planning -------------------------------------------------------------------------
+# Config, State, PlanOptions  ->  Plan with a Change for every object
+
+
+class PlanOptions(NamedTuple):
+    """The command-line options for a plan. ``mode`` is "normal", "destroy" or "refresh-only"."""
+
+    mode: str = "normal"
+    refresh: bool = True
+    targets: Sequence[str] = ()
+    excludes: Sequence[str] = ()
+    replaces: Sequence[str] = ()
+
+
+class Slot(NamedTuple):
+    """The place of one object in the configuration: an instance of a block in that of a module."""
+
+    module: EngineModule
+    resource: Resource  # it has the full address of the object
+    key: Value
+
+    @property
+    def bound(self) -> Bound:
+        """The values of ``each`` and ``count``."""
+        return self.module.bound_in(self.resource.block, self.key)
+
+    def fill(self, attributes: Attributes, sensitive: tuple[Path, ...]) -> None:
+        """Store the attributes of the object, for the expressions that refer to it."""
+        self.module.set_object(self.resource.block, self.key, attributes, sensitive)
+
+    def check(self, *kinds: str) -> None:
+        """Raise an error if a precondition or a postcondition of the object is false."""
+        for kind in kinds if "lifecycle" in self.resource.block.body else ():
+            self.module.check_conditions(self.resource.block, kind, self.key)
+
+
+class Plan:
+    """Everything that planning found; ``changes`` and ``drift`` are sorted by address."""
+
+    def __init__(self, stack: Stack, state: State, options: PlanOptions, cwd: str = "",
+                 files: PlanFiles | None = None) -> None:
+        self.stack = stack
+        self.options = options
+        self.mode = options.mode
+        self.partial = bool(options.targets or options.excludes)
+        self.before_refresh = state
+        self.moves: dict[str, str] = {}  # the former address of each object that has moved
+        self.after_moves = state
+        self.prior = state.copy()  # the state after the moves and the refresh
+        self.changes: list[Change] = []
+        self.drift: list[Change] = []
+        self.outputs: list[OutputChange] = []
+        self.errors: list[Diagnostic] = []
+        self.warnings: list[Diagnostic] = []
+        self.notes: list[str] = []  # messages about dependencies that were dropped to break loops
+        self.timestamp = ""
+        self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
+        self.deps: Deps = {}  # the graph of the configuration
+        self.configured: Deps = {}  # dependencies between resources, direct or through locals
+        self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
+        self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
+        self.create_before_destroy: set[str] = set()
+        self.files = files or PlanFiles(stack.config.inputs.directory)
+        self.evaluator = engine_root(stack.config, self.files, cwd)
+        self.budget = self.evaluator.work.steps  # the steps of evaluation for one object or value
+        self.modules = {"": [self.evaluator]}  # the instances of each module, such as "module.a."
+        self.reads: dict[str, Attributes] = {}  # the data sources that the plan has read
+        self.slots: dict[str, Slot] = {}  # every object that the planned blocks declare
+        self.changing: set[str] = set()  # the blocks with a change, also under their module's key
+        self.steps: StepGraph | None = None
+
+    @cached_property
+    def host(self) -> str:
+        """The registry from which the providers of new objects come."""
+        return provider_host(self.before_refresh)
+
+    @cached_property
+    def forgotten(self) -> set[str]:
+        """The blocks and modules whose objects a removed block keeps from being destroyed."""
+        return {name for name, settings in removed_blocks(self.stack.config).items()
+                if not TRUTHS[settings.get("destroy", False)]}
+
+    def modules_with(self, node: str) -> list[EngineModule]:
+        """Return the instances of the module in which a block stands."""
+        found = self.modules[""]
+        for call in module_paths(node) if node.startswith("module.") else ():
+            if f"{call}." not in self.modules:
+                block = self.stack.blocks[call]
+                self.modules[f"{call}."] = [cast(EngineModule, module.child(block, key))
+                                            for module, key in self.instances_in(found, block)]
+            found = self.modules[f"{call}."]
+        return found
+
+    def instances_in(self, modules: list[EngineModule],
+                     block: Block) -> list[tuple[EngineModule, Value]]:
+        """Return the module and the key of each instance that a block has in some modules."""
+        found = []
+        for module in modules:
+            module.work.steps = self.budget
+            found += [(module, key) for key in module.instances(block)]
+            if len(found) > MAX_INSTANCES:
+                raise module.error(block, (), "Too many instances", f"The limit is {MAX_INSTANCES:,}"
+                                   " for a block, in all instances of its module together.")
+        return found
+
+    def settle(self, node: str) -> None:
+        """Compute a block that is no resource, in each instance of its module."""
+        block = self.stack.blocks.get(node)
+        if block and block.kind in ("variable", "local", "output", "module"):
+            for module in self.modules_with(node):
+                module.work.steps = self.budget
+                module.settle(block)
+
+    def covers(self, address: str) -> bool:
+        """Return whether an object remains after -target or -exclude.
+
+        Of a block that a target merely needs, all instances remain.
+        """
+        if not self.partial:
+            return True
+        node = without_keys(address)
+        if node not in self.kept or is_part(address, self.options.excludes):
+            return False
+        targets = self.options.targets
+        return is_part(address, targets) or not is_part(node, [*map(without_keys, targets)])
+
+    def add(self, change: Change) -> None:
+        """Add the change of an object."""
+        self.changes.append(change)
+        if change.verb not in ("noop", "read"):
+            address = read_address(change.address)
+            self.changing.update((address.block, address.module + address.resource))
+
+    def changed(self) -> list[Change]:
+        """Return the changes that do something."""
+        return [change for change in self.changes if change.verb != "noop"]
+
+    def does_nothing(self) -> bool:
+        """Return whether applying would change neither objects nor outputs."""
+        idle = all(output.verb == "noop" for output in self.outputs) and not self.moves
+        return idle and not (self.drift if self.mode == "refresh-only" else self.changed())
+
+
+# read(address, deposed key, instance) returns the object as it is now, or None if it is gone.
+# For a data source, the instance has only the arguments.
+Read = Callable[[str, str, Instance], Optional[Attributes]]
+
+
+def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd: str = "",
+              files: PlanFiles | None = None) -> Plan:
+    """Return the plan for a configuration. If the plan has ``errors``, it is incomplete."""
+    plan = Plan(stack, state, options, cwd, files)
+    plan.deps, causes = config_graph(stack.config)
+    evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
+    if options.refresh or options.mode != "destroy":
+        # Planning finds errors only in the values it evaluates. If it may skip any, check them now.
+        unseen = (plan.partial or not evaluates or options.mode == "refresh-only"
+                  or any(resource.triggers for resource in stack.resources.values()))
+        plan.warnings += validated(stack.config, plan.deps, causes, values=unseen)
+    plan.configured = resource_graph(plan.deps)
+    move_objects(plan, causes)
+    plan.kept = kept_nodes(plan)
+    plan.create_before_destroy = effective_cbd(stack, plan.configured, plan.kept)
+    failed = refresh(plan, read) if options.refresh else set()
+    if evaluates:
+        plan_nodes(plan, failed, read)
+    if plan.errors:  # if the configuration itself has errors, raise those instead
+        validated(stack.config, plan.deps, causes, values=True)
+    plan.errors += misplaced_moves(plan)
+    plan.warnings += plan_warnings(plan)
+    if options.mode == "destroy":
+        plan_destroy(plan)
+    if not plan.partial:
+        plan.outputs += [
+            OutputChange(name, "delete", output.value, None, output.sensitive)
+            for name, output in plan.prior.outputs.items()
+            if options.mode == "destroy" or f"output.{name}" not in stack.blocks]
+    plan.changes.sort(key=lambda change: (*sort_key(change.address), change.deposed))
+    plan.outputs.sort(key=lambda change: change.name)
+    plan.errors = placed(plan.errors, stack.config.sources)
+    return plan
+
+
+def move_objects(plan: Plan, causes: Causes) -> None:
+    """Rename the objects of the state, as moved blocks and a count that comes or goes ask."""
+    config = plan.stack.config
+    state = plan.before_refresh
+    if problems := list(faulty_moves(causes)):
+        raise ConfigError(placed(problems, config.sources))
+    names = [*{**state.objects, **state.deposed}]
+    has_keys = "[" in "".join(names) or any(each.is_repeated for each in plan.stack.blocks.values())
+    if names and (has_keys or moves_in(config)):
+        ends = destinations(config, [*map(read_address, names)], ("resource", "module"))
+        renamed = {str(old): str(new) for old, new in ends.items() if old != new}
+        plan.moves = {new: old for old, new in renamed.items() if not is_data(new)}
+        plan.after_moves = state.renamed(renamed)
+        plan.prior = plan.after_moves.copy()
+
+
+def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
+    """Yield an error for each moved or removed block that is wrong whatever the state holds."""
+    for spot, finding in impossible_moves(causes):
+        yield Diagnostic("Invalid moved block", f"{finding.message} {finding.fix}", spot)
+    first: dict[Value, Move] = {}
+    for move, block in moves_in(causes.config).items():
+        old, new = move.old, move.new
+        is_address = all(OBJECT_ADDRESS.fullmatch(str(side)) for side in (old, new))
+        if not is_address or old.kind != new.kind:
+            yield Diagnostic("Invalid moved block", '"from" and "to" have to name two modules, or two'
+                             " resources of one type, with keys that are written out.", block.spot)
+        for end in (("from", move.home, old), ("to", move.home, new)):
+            rival = first.setdefault((*end, move.is_whole), move)
+            if rival != move:
+                yield Diagnostic("Ambiguous moved blocks", f"Another block moves {rival.old} to"
+                                 f" {rival.new}. Remove one of the two.", block.spot)
+    for move, block in moves_in(causes.config, "removed").items():
+        name = move.old.block
+        destroy = settings_of(block.body, "lifecycle").get("destroy", False)
+        if str(move.old) != name or not OBJECT_ADDRESS.fullmatch(name) or is_data(name):
+            detail = '"from" has to name a resource or a module, without a key.'
+        elif causes.block_of(".".join([*move.home, name])):
+            detail = f"{name} is still declared. Delete its block, or this one."
+        elif destroy not in list(TRUTHS):  # the value may be unhashable
+            detail = "Set destroy to true or false."
+        else:
+            continue
+        yield Diagnostic("Invalid removed block", detail, block.spot)
+
+
+def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
+    """Yield an error if an instance moves away but is still declared, or a move is left out."""
+    moves = indexed_moves(plan.stack.config)
+    for address, slot in plan.slots.items() if moves else ():
+        new = moved_address(read_address(address), moves)
+        if new != read_address(address):
+            yield Diagnostic("Moved object still exists", f"A moved block says that {address} is now"
+                             f" {new}, but it is still declared. Remove the one or the other.",
+                             slot.resource.block.spot)
+            break
+    targets = plan.options.targets
+    left_out = [address for pair in sorted(plan.moves.items()) for address in pair
+                if is_part(address, plan.options.excludes)
+                or targets and not is_part(address, targets)]
+    if left_out:
+        option = "-target" if targets else "-exclude"
+        yield Diagnostic(f"{option} leaves out a move", "A plan has to cover both addresses of each"
+                         f" object that moves, but this one lacks {some(left_out)}. Let it cover"
+                         f" them, or first apply without {option}.")
+
+
+def failed_checks(plan: Plan) -> list[Diagnostic]:
+    """Return a warning for each assertion of a check block that does not hold."""
+    found = []
+    is_whole = plan.mode == "normal" and not (plan.partial or plan.errors)
+    for node, block in plan.stack.blocks.items() if is_whole else ():
+        for module in plan.modules_with(node) if block.kind == "check" else ():
+            try:
+                module.check_conditions(block, "assert")
+            except MinigraphError as error:
+                found += [each._replace(severity="warning") for each in error.diagnostics]
+    return placed(found, plan.stack.config.sources)
+
+
+def unmatched_options(plan: Plan) -> Iterator[Diagnostic]:
+    """Yield a warning for each address in an option that names nothing. For -exclude, raise it."""
+    options = plan.options
+    objects = {*plan.slots, *plan.after_moves.objects, *plan.after_moves.deposed,
+               *plan.moves.values()}
+    known = objects.union(plan.stack.resources)
+    given = {"exclude": options.excludes, "target": options.targets, "replace": options.replaces}
+    for option, addresses in given.items():
+        for address in addresses:
+            matches = sorted((each for each in known if is_part(each, [address])), key=sort_key)
+            instances = [each for each in matches if each in objects]
+            if not matches:
+                detail = ("Neither the configuration nor the state has such a resource."
+                          + did_you_mean(address, known))
+            elif option == "replace" and instances and not is_singled_out(instances[0], [address]):
+                detail = f"It has count or for_each. Name one instance, such as {instances[0]}."
+            else:
+                continue
+            problem = Diagnostic(f"-{option}={address} matches nothing", detail)
+            blocks = [node for node in plan.stack.resources if is_part(node, [without_keys(address)])]
+            if blocks and (plan.errors or plan.kept.isdisjoint(blocks)):
+                continue  # the plan has not listed their instances
+            if option == "exclude":
+                raise MinigraphError(problem)
+            yield problem
+
+
+def is_singled_out(address: str, names: Sequence[str]) -> bool:
+    """Return whether one of some names is that of an object, or of a module around it."""
+    return address in names or is_part(address, [*filter(MODULE_ADDRESS.fullmatch, names)])
+
+
+def plan_warnings(plan: Plan) -> list[Diagnostic]:
+    """Return warnings about options and variables, and about objects that minigraph does not plan.
+
+    If a block would make such an object a second time, that is an error.
+    """
+    found = []
+    config = plan.stack.config
+    if plan.partial:
+        found.append(Diagnostic(
+            "Resource targeting is in effect", "This plan leaves out a part of the configuration."
+            " Plan again without -target and -exclude afterwards."))
+    found += unmatched_options(plan)
+    for name, given in config.inputs.variables.items():
+        if given.file and f"var.{name}" not in config.blocks:
+            found.append(Diagnostic(f'There is no variable "{name}"', f"{config.inputs.place(name)}"
+                                    " sets it, but the root module does not declare it."))
+    moves = indexed_moves(config)
+    for change in plan.changes if moves else ():
+        new = str(moved_address(read_address(change.address), moves))
+        if change.verb == "delete" and new != change.address:
+            found.append(Diagnostic(f"{change.address} cannot move", f"The place of {new} is taken,"
+                                    " so the object keeps its old address and is destroyed."))
+    others = sorted(carried_address(entry) for entry in plan.prior.foreign
+                    if entry["mode"] == "managed" and entry["instances"])
+    for address in others if plan.mode == "normal" else ():
+        if without_keys(address) in plan.stack.resources:
+            raise ConfigError(f"minigraph cannot plan {address}", "In the state, each of its"
+                              " instances has a provider of its own. Apply once with tofu first.")
+    if others:
+        found.append(Diagnostic(
+            "Objects left alone", f"These objects stay as they are: {some(others, 3)}. minigraph"
+            " cannot plan their types. To change these objects, use tofu or terraform."))
+    return [item._replace(severity="warning") for item in found] + failed_checks(plan)
+
+
+def effective_cbd(stack: Stack, deps: Deps, kept: set[str] | None = None) -> set[str]:
+    """Return the resources that are replaced with create_before_destroy.
+
+    A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
+    steps could form a loop. If ``kept`` is given, read the setting only from those resources.
+    """
+    asking = {name for name, resource in stack.resources.items() if resource.create_before_destroy}
+    if kept is not None:
+        asking &= kept
+    return asking | reachable(deps, *asking)
+
+
+def kept_nodes(plan: Plan) -> set[str]:
+    """Return the nodes to plan: all, or those that remain after -target or -exclude.
+
+    -target keeps the targets and their dependencies. -exclude drops the named resources and their
+    dependents. An output is kept if it depends on a resource and all its dependencies are kept.
+    """
+    deps = plan.deps
+    options = plan.options
+    resources = {*plan.stack.resources, *map(without_keys, [*plan.prior.objects, *plan.prior.deposed])}
+    if not plan.partial:
+        return resources.union(deps)
+    blocks = [*map(without_keys, options.excludes or options.targets)]
+    kept = {node for node in resources if is_part(node, blocks)}
+    needed_by = invert(deps)
+    if options.excludes:  # a block stays if only some of its instances are excluded
+        kept = {node for node in resources - reachable(needed_by, *kept)
+                if not is_part(node, options.excludes)}
+    kept |= reachable(deps, *kept)
+    backed = reachable(needed_by, *kept & resources) - reachable(needed_by, *resources - kept)
+    kept.update(node for node in backed if node.startswith("output."))
+    kept.update(node for node in deps if node.startswith("var.") and not deps[node])
+    return kept | reachable(deps, *kept)
+
+
+def refresh(plan: Plan, read: Read) -> set[str]:
+    """Reread the objects to detect deleted ones. Return the blocks that could not be read."""
+    failed = set()
+    objects = [item for item in plan.prior.every_object()
+               if plan.covers(item[0]) and not is_data(item[0])]
+    for address, key, instance in sorted(objects, key=lambda item: (sort_key(item[0]), item[1])):
+        try:
+            if read(address, key, instance) is None:
+                plan.drift.append(deletion(address, key, instance))
+                plan.prior.take(address, key)
+        except MinigraphError as error:
+            failed.add(without_keys(address))
+            plan.errors += error.diagnostics
+    return failed
+
+
+def plan_nodes(plan: Plan, failed: set[str], read: Read) -> None:
+    """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed.
+
+    The objects of a block that fails or is skipped stay as they are.
+    """
+    stored = grouped({**plan.prior.objects, **plan.prior.deposed}, without_keys)
+    for node in sorted(stored.keys() - plan.deps.keys() - failed):
+        plan_leftovers(plan, stored[node])
+    for node in topological_order(plan.deps):
+        if node not in plan.kept:
+            continue
+        if node in failed or not failed.isdisjoint(plan.deps[node]):
+            failed.add(node)
+            continue
+        try:
+            if node in plan.stack.resources:
+                plan_block(plan, node, read)
+                plan_leftovers(plan, stored.get(node, []))
+            elif node.startswith("output."):
+                output = plan_output(plan, node[len("output."):])
+                if is_known(output.after) or plan.mode != "refresh-only":
+                    plan.outputs.append(output)
+            else:
+                plan.settle(node)
+        except MinigraphError as error:
+            failed.add(node)
+            if plan.mode != "refresh-only" or node.startswith("var."):
+                plan.errors += error.diagnostics
+
+
+def plan_block(plan: Plan, node: str, read: Read) -> None:
+    """Plan each instance of a resource or a data source, in each instance of its module."""
+    resource = plan.stack.resources[node]
+    block = resource.block
+    waits = blocks_before_read(plan, node) if block.kind == "data" else set()
+    for module, key in plan.instances_in(plan.modules_with(node), block):
+        address = module.address_of(block, key)
+        own = resource if address == resource.address else resource._replace(address=address)
+        slot = plan.slots[address] = Slot(module, own, key)
+        module.work.steps = plan.budget
+        if not plan.covers(address) or plan.mode == "refresh-only" and block.kind != "data":
+            leave_object(plan, slot)
+            continue
+        try:
+            if plan.mode == "normal":  # no condition keeps an object from being destroyed
+                slot.check("precondition")
+            if block.kind == "data":
+                plan_read(plan, slot, waits, read)
+            else:
+                plan_object(plan, slot, node in plan.create_before_destroy)
+            if plan.mode == "normal":
+                slot.check("postcondition")
+        except MinigraphError as error:
+            raise MinigraphError([each._replace(address=address)
+                                  for each in error.diagnostics]) from None
+
+
+def leave_object(plan: Plan, slot: Slot) -> None:
+    """Plan no change to an object. What refers to it gets the values in the state."""
+    address = slot.resource.address
+    instance = plan.prior.objects.get(address)
+    if instance:
+        found = instance.attributes
+        slot.fill(found, instance.sensitive)
+        if plan.covers(address):
+            plan.add(Change(address, instance.type, "noop", "", found, found,
+                            after_sensitive=instance.sensitive))
+
+
+def plan_object(plan: Plan, slot: Slot, cbd: bool) -> None:
+    """Plan the change of one object, and store its planned attributes in the evaluator.
+
+    As in Terraform, a changed object keeps the dependencies recorded in the state. It also gets
+    the dependencies in the configuration, unless -refresh=false is given.
+    """
+    module, resource, key = slot
+    address = resource.address
+    prior = plan.prior.objects.get(address)
+    replaces = plan.options.replaces
+    change = plan_resource(
+        module, resource, prior, cbd, requested=bool(replaces) and is_singled_out(address, replaces),
+        triggered=is_triggered(slot, prior is None), bound=slot.bound)
+    slot.fill(change.after or {}, change.after_sensitive)
+    module.changes[resource.block.address, key] = change
+    if change.verb in ("update", "replace"):
+        module.altered.add(resource.block.address)
+        plan.uses_stored.add(address)
+    if plan.options.refresh or address not in plan.uses_stored:
+        plan.uses_configured.add(address)
+    plan.add(change)
+    if plan.mode == "normal":
+        guard(plan, change)
+
+
+def blocks_before_read(plan: Plan, node: str) -> set[str]:
+    """Return the resources whose changes put the reading of a data source off until the apply.
+
+    By transform_reference.go and dependenciesHavePendingChanges of OpenTofu, these are:
+    1. those that it names itself, in an argument or in depends_on;
+    2. all behind another entry of its depends_on, or behind that of a module around it;
+    3. all that it needs in any way, if it has a condition.
+    """
+    block = plan.stack.blocks[node]
+    named = set()
+    starts = {node} if has_conditions(block) else set()
+    for around in plan.modules_with(node)[:1]:
+        for module, use in around.waits_of(block):
+            target = without_keys(module.prefix) + reference_target(use.reference, module.config)
+            named.add(target)
+            if module is not around or target not in plan.stack.resources:
+                starts.add(target)
+    return (named | reachable(plan.deps, *starts)) & plan.changing
+
+
+def plan_read(plan: Plan, slot: Slot, waits: set[str], read: Read) -> None:
+    """Read a data source now, or plan to read it during the apply."""
+    module, resource, _ = slot
+    address = resource.address
+    args, sensitive = evaluate_arguments(module, resource, slot.bound)
+    attributes = with_unknown_computed(resource.type, args)
+    home = without_keys(module_of(address)[0])
+    # A change in another instance of its own module does not count.
+    has_to_wait = any(place != home or module.prefix + name in plan.changing
+                      for place, name in map(module_of, waits))
+    old = plan.prior.take(address)
+    if has_to_wait or not is_known(args):
+        reason = "dependency_pending" if is_known(args) else "config_unknown"
+        if plan.mode == "normal":
+            plan.add(Change(address, resource.type, "read", "", None, attributes,
+                            action_reason=f"read_because_{reason}", after_sensitive=sensitive))
+    else:
+        asked = Instance(resource.type, attributes, sensitive=sensitive,
+                         provider=old.provider if old else provider_address(resource.type, plan.host))
+        attributes = read(address, "", asked) or {}
+        is_as_stored = old and (old.attributes, old.sensitive) == (attributes, sensitive)
+        plan.prior.put(old if old and is_as_stored else asked._replace(attributes=attributes), address)
+        plan.reads[address] = attributes
+    plan.uses_configured.add(address)
+    slot.fill(attributes, sensitive)
+
+
+def trigger_steps(slot: Slot, use: Use) -> Path:
+    """Return what follows the resource in an entry of replace_triggered_by, such as (0, "id")."""
+    node = address_tree(written_part(use.block.body, use.path)[0])
+    steps: Path = ()
+    while node.kind == "index":
+        node, index = node.parts
+        steps = (slot.module.compute(index, slot.bound), *steps)
+    if node.kind != "reference" or not all(type(step) in (str, int) for step in steps):
+        raise ConfigError("Invalid reference", "replace_triggered_by takes addresses, whose keys"
+                          " are written out, or are count.index or each.key.")
+    return (*node.value.steps, *steps)
+
+
+def is_triggered(slot: Slot, new: bool) -> bool:
+    """Return whether a resource or attribute in replace_triggered_by is going to change."""
+    resource = slot.resource
+    for use in resource.triggers:
+        try:
+            if use.reference.root == "resource" and trigger_fires(slot, use, new):
+                return True
+        except MinigraphError as error:
+            raise ConfigError(at_fault(error, resource.address, resource.block, use.path)) from None
+    return False
+
+
+def trigger_fires(slot: Slot, use: Use, new: bool) -> bool:
+    """Return whether one entry of replace_triggered_by names something that is going to change.
+
+    1. A block with count or for_each counts if any of its objects is updated or replaced.
+    2. As in OpenTofu 1.13, creating a single resource counts, unless both objects are new.
+    3. So does adding or removing an attribute. One that is missing on both sides is an error.
+    """
+    module = slot.module
+    block = module.config.blocks[use.reference.target]
+    steps = trigger_steps(slot, use)
+    key = None
+    if block.is_repeated:
+        if not steps:
+            return block.address in module.altered
+        key, steps = steps[0], steps[1:]
+        if key not in module.instances(block):
+            raise ConfigError("Invalid reference", f"There is no {module.address_of(block, key)}.")
+    change = module.changes.get((block.address, key))
+    if not change or change.verb == "noop":
+        return False
+    if change.verb == "create":
+        return not (new or block.is_repeated)
+    found = []
+    for side in (change.before, change.after):
+        with suppress(MinigraphError, *CORNERS):
+            found.append(follow(side, steps))
+    if not found:
+        raise ConfigError("Unsupported attribute", f"{change.address}{steps_text(steps)} does not"
+                          " exist, neither before the change nor after it.")
+    return not steps or len(found) == 1 or not same(*found)
+
+
+def guard(plan: Plan, change: Change) -> None:
+    """Refuse a change that would destroy an object with prevent_destroy."""
+    destroyed = change.verb in ("delete", "replace") and not change.deposed
+    resource = plan.stack.resources.get(without_keys(change.address)) if destroyed else None
+    if resource and resource.prevent_destroy:
+        why = f" The reason is that {change.reason}." if change.reason else ""
+        raise MinigraphError(Diagnostic(
+            "Instance cannot be destroyed",
+            f"{change.address} has prevent_destroy set, but the plan would destroy it.{why}\n\n"
+            "Remove prevent_destroy, or plan without this object:\n"
+            f"    {shell_word(f'-exclude={change.address}')}",
+            resource.block.spot, address=change.address))
+
+
+def plan_output(plan: Plan, name: str) -> OutputChange:
+    """Return the change of one root output, and store its new value in ``plan.prior``."""
+    output = plan.stack.blocks[f"output.{name}"]
+    sensitive = TRUTHS[output.body.get("sensitive", False)]
+    plan.settle(output.address)
+    marks: set[Path] = set()
+    after = unmarked(without_marks(plan.evaluator.value_of(output), (), marks))
+    if marks and not sensitive:
+        raise ConfigError(Diagnostic(
+            "Output refers to sensitive values",
+            "Set sensitive = true in the output to confirm that this is intended.", output.spot))
+    stored = plan.before_refresh.outputs.get(name)
+    plan.prior.set_output(name, after, sensitive)
+    if not stored:
+        verb = "noop" if after is None else "create"
+        return OutputChange(name, verb, None, after, False, sensitive)
+    verb = "noop" if stored.sensitive == sensitive and same(stored.value, after) else "update"
+    return OutputChange(name, verb, stored.value, after, stored.sensitive, sensitive)
+
+
+def plan_leftovers(plan: Plan, addresses: list[str]) -> None:
+    """Plan to destroy the deposed objects at some addresses, and those that are not declared."""
+    for address in filter(plan.covers, addresses):
+        is_declared = address in plan.slots
+        if not is_declared and is_data(address):
+            plan.prior.take(address)
+        if plan.mode != "normal" or is_declared and address not in plan.prior.deposed:
+            continue
+        node = without_keys(address)
+        for key, instance in plan.prior.objects_of(address).items():
+            change = deletion(address, key, instance)
+            if not plan.forgotten.isdisjoint([node, *module_paths(node)]):
+                change = change._replace(verb="forget")
+            if key:
+                plan.add(change)
+            elif not is_declared:
+                plan.add(change._replace(action_reason=f"delete_because_{why_gone(plan, address)}"))
+                plan.uses_stored.add(address)
+                guard(plan, change)
+
+
+def why_gone(plan: Plan, address: str) -> str:
+    """Return why the configuration lacks an object, in the words of a plan's JSON."""
+    where = read_address(address)
+    block = plan.stack.blocks.get(where.block)
+    if not block:
+        return "no_move_target" if address in plan.moves else "no_resource_config"
+    if not may_have(plan.evaluator, where.part(0, -1)):
+        return "no_module"
+    if not isinstance(where.key, key_type(block)):
+        return "wrong_repetition"
+    return {int: "count_index", str: "each_key"}.get(key_type(block), "enabled_false")
+
+
+def deletion(address: str, deposed: str, instance: Instance) -> Change:
+    """Return the change that destroys one object."""
+    return Change(address, instance.type, "delete", "", instance.attributes, None,
+                  instance.create_before_destroy, deposed=deposed,
+                  before_sensitive=hidden_paths(instance.type, instance.sensitive))
+
+
+def plan_destroy(plan: Plan) -> None:
+    """Plan to destroy all objects, or only the targets and the objects that need them."""
+    plan.uses_stored |= plan.prior.objects.keys() - plan.uses_configured
+    chosen = {*plan.prior.objects, *plan.prior.deposed}
+    if plan.partial:
+        needs = recorded_needs(plan, chosen)
+        excludes = plan.options.excludes
+        named = {address for address in chosen if is_part(address, excludes or plan.options.targets)}
+        named |= reachable(needs if excludes else invert(needs), *named)
+        chosen = chosen - named if excludes else chosen & named
+    for address in filter(is_data, chosen):
+        plan.prior.take(address)
+    plan.changes = [deletion(*item) for item in plan.prior.every_object() if item[0] in chosen]
+    for change in plan.changes:
+        try:
+            guard(plan, change)
+        except MinigraphError as error:
+            plan.errors += error.diagnostics
+    plan.outputs = []
+    if plan.errors:
+        plan.changes = []
+
+
+def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
+    """Return the blocks that the state records as the dependencies of ``objects``."""
+    stored = state_deps(state)
+    onward: Deps = {}
+    for address, needs in stored.items() if state.direct else ():
+        onward.setdefault(without_keys(address), set()).update(needs)
+    first = {address: stored[address] for address in objects if address in stored}
+    return Needs("recorded", first, onward)
+
+
+def needs_in_plan(plan: Plan) -> list[Needs]:
+    """Return the blocks that each object needs according to the configuration, and to the state."""
+    first = {address: plan.configured[without_keys(address)] for address in plan.uses_configured}
+    return [Needs("configured", first, plan.configured, PLANNED_USER_GONE),
+            needs_in_state(plan.after_moves, plan.uses_stored)]
+
+
+def recorded_needs(plan: Plan, objects: Collection[str]) -> Deps:
+    """Return a graph in which each object reaches those that it needs or has needed."""
+    found: Deps = {}
+    for needs in needs_in_plan(plan):
+        _, first, onward, *_ = needs_of_objects(objects, needs)
+        for name, others in [*first.items(), *onward.items()]:
+            found.setdefault(name, set()).update(others)
+    return found
+
+
+# --- the apply graph ------------------------------------------------------------------
+# replace a (create_before_destroy), update b that needs a
+#   ->  {"b": {"a"}, "a (destroy)": {"a", "b"}, "a": set()}
 
 
 class StepGraph(NamedTuple):
@@ -11245,7 +12349,7 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
     for change in changes:
         address = change.address
         deposed = change.deposed
-        if change.verb in ("create", "update", "replace"):
+        if change.verb in ("create", "update", "replace", "read"):
             steps.append(Step(address, address, change=change))
         if change.verb in ("delete", "replace"):
             late = change.create_before_destroy or bool(deposed)
@@ -11254,29 +12358,32 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
     return steps
 
 
-def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
-    """Return the dependencies that the state records for ``objects``."""
-    stored = state_deps(state)
-    first = {address: stored[address] for address in objects if address in stored}
-    return Needs("recorded", first, stored if state.direct else {})
+def ordered_steps(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
+    """Return the order in which minigraph runs steps, given the dependencies between blocks."""
+    if any("[" in step.address for step in steps):  # otherwise each block is one object
+        configured = with_instances(steps, configured, modules_apart=True)
+        sources = [needs_of_objects([step.address for step in steps], needs) for needs in sources]
+    return break_loops(apply_graph(steps, configured, sources))
 
 
 def plan_steps(plan: Plan) -> StepGraph:
     """Return the steps of a plan with their order. The first call stores them in ``plan.steps``."""
     if not plan.steps:
-        graph = plan.configured
-        first = {address: graph[address] for address in plan.uses_configured if address in graph}
-        sources = [Needs("configured", first, graph, PLANNED_USER_GONE),
-                   needs_in_state(plan.before_refresh, plan.uses_stored)]
-        plan.steps = break_loops(apply_graph(steps_of(plan.changed()), graph, sources))
+        steps = steps_of(plan.changed())
+        deps = dict(plan.deps)
+        has_keys = any("[" in step.address for step in steps)
+        for scope in scopes_in(plan.stack.config) if has_keys else ():
+            add_single_instances(deps, scope)
+        sources = needs_in_plan(plan) if any(step.destroys for step in steps) else []
+        plan.steps = ordered_steps(steps, deps, sources)
         plan.notes = plan.steps.notes
     return plan.steps
 
 
 def destroy_graph(state: State) -> StepGraph:
     """Return the steps that destroy everything in a state. No configuration is needed."""
-    changes = [deletion(*item) for item in state.every_object()]
-    return break_loops(apply_graph(steps_of(changes), {}, [needs_in_state(state, state.objects)]))
+    changes = [deletion(*item) for item in state.every_object() if not is_data(item[0])]
+    return ordered_steps(steps_of(changes), {}, [needs_in_state(state, state.objects)])
 
 
 # === RUN ==============================================================================
@@ -11358,7 +12465,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
     """Visit every node after its dependencies, running at most ``parallelism`` nodes at once.
 
     For each node, the walk calls ``prepare``, ``visit`` and ``finish``. If ``prepare`` returns
-    false, the node has no work. If ``prepare`` or ``visit`` raises an error, the node fails:
+    false, the node has no work. If one of the three raises an error, the node fails:
     everything that needs it is skipped, and the rest goes on.
 
     Only ``visit`` runs in the pool. ``instant`` nodes skip it, because a hand-over costs more than
@@ -11402,7 +12509,10 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
                 future = ended.pop()
                 node = running.pop(future)
                 failure = future.exception()
-                finish(node, None if failure else future.result(), failure)
+                try:
+                    finish(node, None if failure else future.result(), failure)
+                except MinigraphError as error:
+                    failure = error
                 walked.end(node, failure)
             # 3. Otherwise the loop waits for whichever finishes first.
             else:
@@ -11520,6 +12630,21 @@ class LocalFile(Provider):
         return "whole" if found == wanted else "partial", {**planned, **hashes_of(found)}
 
 
+class LocalFileReader(Provider):
+    """The data source local_file, which reads a file that something else has made."""
+
+    instant = True
+
+    def read(self, attributes: Attributes, runtime: Runtime) -> Attributes:
+        """Return the content of the file and its checksums, or raise StepError."""
+        try:
+            found = read_bytes(os.path.join(runtime.directory, attributes["filename"]))
+        except (OSError, ValueError) as error:
+            raise file_failure("Read", f"open {attributes['filename']}", error) from None
+        return {**attributes, **hashes_of(found), "content_base64": encoded_bytes("base64", found),
+                "content": composed(found.decode(errors="surrogateescape"))}
+
+
 class RandomPet(Provider):
     """A name made of random words, kept only in the state."""
 
@@ -11565,6 +12690,14 @@ class TimeSleep(Provider):
 PROVIDERS: dict[str, Provider] = {
     "local_file": LocalFile(), "random_pet": RandomPet(), "terraform_data": TerraformData(),
     "time_sleep": TimeSleep()}
+
+
+DATA_PROVIDERS: dict[str, Provider] = {"data.local_file": LocalFileReader()}
+
+
+def provider_for(type_name: str) -> Provider:
+    """Return the provider of a resource type, or of a data source such as data.local_file."""
+    return DATA_PROVIDERS.get(type_name) or PROVIDERS[type_name]
 
 
 def file_failure(verb: str, doing: str, error: Exception) -> StepError:
@@ -11863,7 +12996,7 @@ class Journal:
 
     def note(self, document: Document) -> None:
         """Append one JSON line, and flush it at once in case this process is killed."""
-        self.file.write(compact_json(document).encode("utf-8", "replace") + b"\n")
+        self.file.write(exact_line(document).encode("utf-8", "replace") + b"\n")
         self.file.flush()
 
     def append(self, entry: Entry) -> None:
@@ -11907,10 +13040,11 @@ def write_safely(file: StateFile, state: State, backup: str = "",
     journal.end()
 
 
-# --- what the first release wrote -----------------------------------------------------
-# These functions convert journals and saved plans of the first release (format 1) to format 2.
+# --- what earlier releases wrote ------------------------------------------------------
+# These functions convert a journal or a saved plan from one format to the next.
 
 FIRST_PLAN = b'{"minigraph_plan":1,'  # the first bytes of a saved plan in format 1
+SECOND_PLAN = b'{"minigraph_plan": 2, "digest": "'  # format 2 was written up to release 1.7.0
 
 
 def entries_of_first_release(known: bytes, header: Document,
@@ -11936,6 +13070,19 @@ def plan_of_first_release(data: bytes) -> Document:
         "gone": [[change["address"], change["deposed"]] for change in saved["drift"]],
         "planned": [[change["address"], change["deposed"], change["verb"]]
                     for change in saved["changes"]]}
+
+
+def plan_of_1_7_0(saved: Document) -> Document:
+    """Convert a saved plan from format 2 to format 3. It had one module, and read nothing."""
+    return {**saved, "modules": {"": saved["sources"]}, "directories": {"": ""}, "variables": {},
+            "answers": [], "reads": {}}
+
+
+def was_ours_in_1_7_0(entry: Document) -> bool:
+    """Return whether an older plan covers an entry of "resources". It left all others alone."""
+    has_keys = any("index_key" in item for item in entry["instances"])
+    is_plain = entry["mode"] == "managed" and "module" not in entry and not has_keys
+    return is_plain and is_of_our_types(entry)
 
 
 # --- recovery -------------------------------------------------------------------------
@@ -11986,7 +13133,7 @@ def read_entry(document: Document) -> Entry:
         raise ValueError("an entry has a field that should be a string")
     if not entry.instance:
         return entry
-    kind, _ = type_and_name(entry.address)
+    kind = read_address(entry.address).kind
     return entry._replace(instance=read_instance(kind, document["instance"], provider))
 
 
@@ -12069,17 +13216,35 @@ class Stop:
             raise StepError("Interrupted", "The run was told to stop.")
 
 
+def shown_attributes(instance: Instance) -> Attributes:
+    """Return the attributes of an object that a log may show."""
+    hidden = hidden_names(instance.type, instance.sensitive) if instance.sensitive else ()
+    return {name: value for name, value in instance.attributes.items() if name not in hidden}
+
+
+def hide_secrets(error: BaseException | None, instance: Instance) -> None:
+    """Take the sensitive arguments of an object out of the error of its provider."""
+    for name, *_ in instance.sensitive:
+        secret = instance.attributes.get(name)
+        if isinstance(error, MinigraphError) and isinstance(secret, str) and secret:
+            error.diagnostics = [each._replace(detail=each.detail.replace(secret, HIDDEN_VALUE))
+                                 for each in error.diagnostics]
+
+
 def reader(stack: Stack, runtime: Runtime, emit: Emit) -> Read:
-    """Return a callback that refreshes one object during planning and reports its progress."""
+    """Return a callback that reads one object during planning and reports its progress."""
     def read(address: str, key: str, instance: Instance) -> Attributes | None:
         entry = Entry("start", "", address, "read", key)
-        emit("refresh_start", entry=entry, attributes=instance.attributes)
+        stage = "apply" if instance.type in DATA_SCHEMAS else "refresh"  # as the real logs call it
+        emit(f"{stage}_start", entry=entry, attributes=shown_attributes(instance))
         try:
-            found = PROVIDERS[instance.type].read(instance.attributes, runtime)
+            found = provider_for(instance.type).read(instance.attributes, runtime)
         except StepError as error:
-            block = stack.config.blocks.get(address)
+            hide_secrets(error, instance)
+            block = stack.blocks.get(without_keys(address))
             raise MinigraphError(at_fault(error, address, block)) from None
-        emit("refresh_complete", entry=entry, attributes=found or {})
+        emit(f"{stage}_complete", entry=entry,
+             attributes=shown_attributes(instance._replace(attributes=found or {})))
         return found
     return read
 
@@ -12092,21 +13257,6 @@ def with_key(address: str, deposed: str) -> str:
 def provider_source(recorded: str) -> str:
     """Extract SOURCE from a provider address of the form provider["SOURCE"].alias."""
     return recorded.partition('["')[2].partition('"]')[0]
-
-
-def provider_address(type_name: str, host: str) -> str:
-    """Return a resource type's provider in state-file form: provider["HOST/hashicorp/local"]."""
-    source = SCHEMAS[type_name].source
-    name = f"{host}/{source}" if source else "terraform.io/builtin/terraform"
-    return f'provider["{name}"]'
-
-
-def provider_host(state: State) -> str:
-    """Return the registry host of the state's providers, by default registry.terraform.io."""
-    named = [instance.provider for _, _, instance in state.every_object()]
-    named += [str(entry.get("provider")) for entry in state.foreign]
-    found = re.search('"([^/"]+)/hashicorp/', " ".join(named))
-    return found[1] if found else "registry.terraform.io"
 
 
 def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]]:
@@ -12137,6 +13287,9 @@ def updated(provider: Provider, prior: Instance, planned: Instance, runtime: Run
     return update(planned.attributes, runtime)
 
 
+OWNERS_ADDED = {"create": 1, "delete": -1}  # what a step does to the number of owners of a file
+
+
 class Apply:
     """Applies a plan by passing each step through ``prepare``, ``work`` and ``finish``."""
 
@@ -12153,51 +13306,76 @@ class Apply:
         self.ticked = 0.0
         self.graph = plan_steps(plan)
         self.state = plan.prior.copy()
-        self.host = provider_host(plan.before_refresh)
+        self.stored = plan.before_refresh  # what the state file holds
         self.needs: dict[str, tuple[str, ...]] = {}  # each resource's dependencies, for the state
         self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
         self.owners: dict[str, int] = {}  # the number of objects that manage each file path
         self.new_keys: dict[str, str] = {}  # the deposed keys assigned in this run, by address
-        self.settled: set[str] = set()  # the locals that are already evaluated
+        self.settled: set[str] = set()  # the nodes without a step that are already evaluated
         self.tasks: dict[str, Task] = {}
-        self.counts = {"create": 0, "update": 0, "delete": 0}
+        self.counts = {"create": 0, "update": 0, "delete": 0, "read": 0}
         self.errors: list[Diagnostic] = []
         self.journal: Journal | None = None
         self.broken: OSError | None = None  # why the journal or the state could not be written
 
+    @cached_property
+    def needed_by(self) -> Deps:
+        """What waits for each step, for the status line."""
+        return invert(self.graph.deps)
+
     def run(self, parallelism: int) -> "Apply":
         """Carry out the steps, noting each in the journal, and then write the state file."""
-        if self.plan.mode == "normal":
-            self.needs = recorded_dependencies(self.plan, self.state)
-            for change in self.plan.changes:
-                if change.verb == "noop":
-                    self.keep(change.address, self.needs[change.address])
-        for _, _, instance in self.state.every_object():
-            self.own(instance, 1)
+        self.begin()
         if self.graph.steps:
-            try:
-                self.journal = Journal(self.file)
-            except OSError as error:
-                raise StateError(
-                    "The journal cannot be written",
-                    f"{beside(self.file.path, 'journal')}: {reason_of(error)}. Nothing was"
-                    " changed, because crash recovery is impossible without a journal.") from None
+            self.open_journal()
         try:
             self.walked = walk(
                 self.graph.deps, self.work, parallelism, prepare=self.prepare, finish=self.finish,
                 tick=self.tick, weigh=self.weigh,
-                instant=lambda node: PROVIDERS[self.tasks[node].instance.type].instant,
+                instant=lambda node: provider_for(self.tasks[node].instance.type).instant,
                 stopped=lambda: self.stop.event.is_set() or self.broken is not None)
             self.store_outputs()
         finally:
             self.save()
-        self.errors = placed(list(self.explained()), self.plan.stack.config.sources)
+        self.errors = placed([*self.explained(), *self.errors], self.plan.stack.config.sources)
         return self
+
+    def begin(self) -> None:
+        """Do in the state what needs no step, and let go of all that the plan did not know."""
+        plan = self.plan
+        for _, _, instance in self.state.every_object():
+            self.own(instance, 1)
+        if plan.mode == "normal":
+            self.needs = recorded_dependencies(plan, self.state)
+            for change in plan.changes:
+                if change.verb == "noop":
+                    self.keep(change.address, self.needs[without_keys(change.address)])
+                elif change.verb == "forget":
+                    self.state.take(change.address, change.deposed)
+        written = [(change.after or {}).get("filename") for change in plan.changed()]
+        plan.files.begin_apply(name for name in written if isinstance(name, str))
+        plan.evaluator.work.forget_unknowns()
+        plan.budget = plan.evaluator.work.steps = math.inf  # no limit may stop an apply halfway
+
+    def open_journal(self) -> None:
+        """Start the journal. Its entries have the new addresses, so all moves are saved first."""
+        try:
+            if self.plan.moves:
+                write_safely(self.file, self.state, self.backup)
+                self.stored = self.state.copy()
+                self.backup = ""  # it keeps the state from before the moves
+            self.journal = Journal(self.file)
+        except OSError as error:
+            raise StateError(
+                "The journal cannot be written",
+                f"{beside(self.file.path, 'journal')}: {reason_of(error)}. No object was"
+                " changed, because crash recovery is impossible without a journal.") from None
 
     def keep(self, address: str, needs: Sequence[str]) -> None:
         """Record an object's dependencies and create_before_destroy, and change nothing else."""
         old = self.state.objects[address]
-        new = old._replace(dependencies=tuple(needs), create_before_destroy=address in self.cbd)
+        new = old._replace(dependencies=tuple(needs),
+                           create_before_destroy=without_keys(address) in self.cbd)
         if new != old:
             self.state.put(new, address)
 
@@ -12217,6 +13395,7 @@ class Apply:
         """Log and report the start of a step. Return False if the step has nothing to do."""
         step = self.graph.steps.get(node)
         if not step:
+            self.settle_locals(node)
             return False
         task = self.destroy_task(step) if step.destroys else self.apply_task(step)
         if not task:
@@ -12225,13 +13404,15 @@ class Apply:
         if self.broken:
             raise self.broken
         record(self.state, task.entry)
-        others = self.own(task.instance, -1 if step.destroys else 1)
+        others = self.own(task.instance, OWNERS_ADDED.get(task.entry.verb, 0))
         self.tasks[node] = task._replace(shared=others > 0, started=self.clock())
-        self.emit("apply_start", entry=task.entry, attributes=task.instance.attributes)
+        self.emit("apply_start", entry=task.entry, attributes=shown_attributes(task.instance))
         return True
 
     def own(self, instance: Instance, number: int) -> int:
         """Adjust the owner count of the object's file. Return the number of other owners."""
+        if instance.type in DATA_SCHEMAS:
+            return 0
         path = os.path.normpath(instance.attributes.get("filename") or "")
         before = self.owners.get(path, 0)
         self.owners[path] = before + number
@@ -12255,56 +13436,76 @@ class Apply:
         """Return the deposed key of the object that a step destroys, or "" if there is none."""
         return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
 
-    def apply_task(self, step: Step) -> Task | None:
-        """Return the task of a create or update, or None if an update has nothing to change."""
-        address = step.address
-        plan = self.plan
-        old = self.state.objects.get(address)
-        prior = old if step.change.verb == "update" else None
-        self.settle_locals(address)
-        change = plan_resource(plan.evaluator, plan.stack.resources[address], prior)
+    def final_change(self, step: Step, prior: Instance | None) -> Change:
+        """Plan an object again, now that all it needs is there. What the plan showed has to hold."""
+        shown = step.change
+        arguments = schema_of(shown.type).arguments
+        if all(is_known(shown.after[name]) for name in arguments):
+            return cast(Change, shown)
+        slot = self.plan.slots[step.address]
+        change = plan_resource(slot.module, slot.resource, prior, bound=slot.bound)
+        after = change.after or {}
+        for name in arguments:
+            for unknown in unknowns_in(after[name]):
+                raise MinigraphError(f"{name} is still not known", f"It needs {unknown.origin.told}.")
+            if is_known(shown.after[name]) and plain(shown.after[name]) != plain(after[name]):
+                raise MinigraphError(f"{name} is not what the plan showed", "It comes from a file"
+                                     " that this apply has written. Plan and apply again.")
         if change.verb == "replace":
             raise MinigraphError(
                 "Planned update turned into a replacement",
                 f"Now that all values are known, {change.reason}. Plan and apply again.")
+        return change
+
+    def apply_task(self, step: Step) -> Task | None:
+        """Return the task of a create, update or read, or None if there is nothing to change."""
+        address = step.address
+        node = without_keys(address)
+        slot = self.plan.slots[address]
+        verb = "create" if step.change.verb == "replace" else step.change.verb
+        old = self.state.objects.get(address)
+        prior = old if verb == "update" else None
+        slot.check("precondition")
+        change = self.final_change(step, prior)
         if prior and change.verb == "noop":  # with all values known, nothing changes
-            added = self.needs[address] if plan.options.refresh else ()  # this matches Terraform
+            added = self.needs[node] if self.plan.options.refresh else ()  # this matches Terraform
             self.keep(address, sorted({*prior.dependencies, *added}))
-            plan.evaluator.learn(address, prior.attributes, prior.sensitive)
+            slot.fill(prior.attributes, change.after_sensitive)
+            slot.check("postcondition")
             return None
         instance = Instance(
-            change.type, change.after or {}, dependencies=self.needs[address],
-            create_before_destroy=address in self.cbd, sensitive=change.after_sensitive,
-            provider=old.provider if old else provider_address(change.type, self.host),
-            extra=prior.extra if prior else None)
-        entry = Entry("start", step.name, address, change.verb)
-        if old and change.verb == "create":
+            change.type, change.after or {}, dependencies=() if verb == "read" else self.needs[node],
+            create_before_destroy=verb != "read" and node in self.cbd,
+            sensitive=change.after_sensitive, extra=prior.extra if prior else None,
+            provider=old.provider if old else provider_address(change.type, self.plan.host))
+        entry = Entry("start", step.name, address, verb)
+        if old and verb == "create":
             key = self.new_keys[address] = os.urandom(4).hex()
             entry = entry._replace(depose=key)
-        if type(PROVIDERS[change.type]).recover is not Provider.recover:
+        if type(provider_for(change.type)).recover is not Provider.recover:
             entry = entry._replace(instance=instance)  # ``recover`` needs the planned object
         return Task(entry, instance)
 
     def settle_locals(self, address: str) -> None:
-        """Evaluate the locals that a node needs, in the order of their dependencies."""
+        """Evaluate a node that has no step: a value, or the conditions of objects that stay."""
         plan = self.plan
-        pending = [address]
-        while pending:
-            missing = [needed for needed in plan.deps[pending[-1]]
-                       if needed in plan.stack.locals and needed not in self.settled]
-            if missing:
-                pending += missing
-                continue
-            node = pending.pop()
-            if node in plan.stack.locals and node not in self.settled:
-                evaluate_value(plan.evaluator, plan.stack.locals[node])
-                self.settled.add(node)
+        self.settled.add(address)
+        resource = plan.stack.resources.get(address)
+        if not resource:
+            plan.settle(address)
+        elif has_conditions(resource.block):
+            for module, key in plan.instances_in(plan.modules_with(address), resource.block):
+                change = module.changes.get((resource.block.address, key))
+                if change and change.verb == "noop":
+                    plan.slots[change.address].check(*CONDITIONS)
 
     def work(self, node: str) -> Attributes | None:
         """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
         entry, instance, shared, *_ = self.tasks[node]
-        provider = PROVIDERS[instance.type]
+        provider = provider_for(instance.type)
         runtime = self.runtime._replace(shared=shared)
+        if entry.verb == "read":
+            return provider.read(instance.attributes, runtime)
         if entry.verb == "create":
             return provider.create(instance.attributes, runtime)
         if entry.verb == "update":
@@ -12317,9 +13518,11 @@ class Apply:
         """Record in the state and in the journal how a step ended, and tell the user.
 
         A failed step leaves the state unchanged, but any object it created is saved as tainted.
+        If a postcondition is false, the object stays, and this raises the error.
         """
         task = self.tasks.pop(node)
         instance = task.instance
+        hide_secrets(error, instance)
         entry = task.entry._replace(did="fail" if error else "end", instance=None)
         if isinstance(error, StepError) and error.attributes:
             entry = entry._replace(
@@ -12327,15 +13530,17 @@ class Apply:
         elif outcome:
             instance = instance._replace(attributes=outcome)
             entry = entry._replace(instance=instance)
-            self.plan.evaluator.learn(entry.address, outcome, instance.sensitive)
+            self.plan.slots[entry.address].fill(outcome, instance.sensitive)
         elif error:  # undo what ``prepare`` did to the count of owners
-            self.own(instance, -1 if entry.verb == "create" else 1)
+            self.own(instance, -OWNERS_ADDED.get(entry.verb, 0))
         record(self.state, entry)
         self.note(entry)
         if error is None:
             self.counts[entry.verb] += 1
         self.emit("apply_errored" if error else "apply_complete", entry=entry,
-                  attributes=instance.attributes, elapsed=int(self.clock() - task.started))
+                  attributes=shown_attributes(instance), elapsed=int(self.clock() - task.started))
+        if outcome:
+            self.plan.slots[entry.address].check("postcondition")
 
     def tick(self) -> None:
         """Report each running step every ten seconds, and sync the journal now and then."""
@@ -12347,7 +13552,7 @@ class Apply:
             if seconds > task.told:
                 self.tasks[node] = task._replace(told=seconds)
                 self.emit("apply_progress", entry=task.entry,
-                          attributes=task.instance.attributes, elapsed=seconds)
+                          attributes=shown_attributes(task.instance), elapsed=seconds)
         if self.journal:
             self.journal.sync(SYNC_EVERY)
         self.status(self)
@@ -12358,12 +13563,18 @@ class Apply:
         state = self.state
         if plan.mode == "destroy" and not plan.partial:
             state.outputs.clear()
+        rest = plan.kept.intersection(plan.deps).difference(self.settled, self.graph.steps)
+        for node in topological_order(within(plan.deps, rest)) if plan.mode == "normal" else ():
+            try:
+                self.settle_locals(node)  # no step has needed it, but it may have an error
+            except MinigraphError as error:
+                self.errors += error.diagnostics
         for change in plan.outputs:
             if change.verb != "delete" and plan.mode == "normal":
                 try:
-                    self.settle_locals(f"output.{change.name}")
                     change = plan_output(plan, change.name)
-                except MinigraphError:
+                except MinigraphError as error:
+                    self.errors += error.diagnostics
                     continue
             state.set_output(change.name, change.after, change.sensitive_after)
 
@@ -12372,7 +13583,7 @@ class Apply:
         try:
             if self.broken:
                 return
-            if not same_content(self.plan.before_refresh, self.state):
+            if not same_content(self.stored, self.state):
                 write_safely(self.file, self.state, self.backup, self.journal)
             elif self.journal:
                 self.journal.end()
@@ -12386,8 +13597,8 @@ class Apply:
                 continue  # the journal failed, which is reported below
             if not isinstance(error, MinigraphError):
                 raise error
-            step = self.graph.steps[node]
-            block = None if step.destroys else self.plan.stack.config.blocks[step.address]
+            step = self.graph.steps.get(node, Step(node, node))
+            block = None if step.destroys else self.plan.stack.blocks[without_keys(step.address)]
             yield from at_fault(error, with_key(step.address, self.key_of(step)), block)
         if self.broken:
             where = self.broken.filename or self.file.path
@@ -12404,8 +13615,7 @@ class Apply:
 #                  CUT_SHORT, INCOMPLETE
 #   making one:    failure_text, read_real_plan, own_record, destroying_all, completed_text,
 #                  with_state_from_files, planned_inputs, tool_of, ANY_TOOL
-#   its steps:     PlannedConfig, planned_configuration, real_graph, with_instances, step_loops,
-#                  rule_between
+#   its steps:     PlannedConfig, planned_configuration, real_graph, step_loops, rule_between
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
 #   its dangers:   change_findings, LOSS_RULES, way_to_read_early, what_it_had, name_places,
 #                  RULES_THAT_STOP_A_PLAN, IGNORE_MARK, word_in_comment
@@ -12417,7 +13627,7 @@ class Apply:
 
 
 LATER = outside_value(OutsideKind.OBJECT,
-                      Origin("a planned value", "is unknown until apply", "its object"))
+                      Origin("a planned value", UNTIL_APPLY, "its object"))
 
 
 class Action(Enum):
@@ -12793,7 +14003,8 @@ def understood(plan: RealPlan) -> RealPlan:
 # Change("local_file.a", ..., "replace", ...)  ->  Planned(local_file.a, DELETE_THEN_CREATE, ...)
 
 OWN_ACTIONS = {"noop": Action.NO_OP, "create": Action.CREATE, "update": Action.UPDATE,
-               "delete": Action.DELETE, "replace": Action.DELETE_THEN_CREATE}
+               "delete": Action.DELETE, "replace": Action.DELETE_THEN_CREATE,
+               "read": Action.READ, "forget": Action.FORGET}
 
 
 def with_later_parts(value: Value) -> Value:
@@ -12805,7 +14016,7 @@ def with_later_parts(value: Value) -> Value:
     return list(map(with_later_parts, value)) if isinstance(value, list) else plain(value)
 
 
-def own_change(change: Change, host: str) -> Planned:
+def own_change(change: Change, host: str, previous: str = "") -> Planned:
     """Return the record of a change that minigraph has planned itself."""
     action = OWN_ACTIONS[change.verb]
     if action.replaces and change.create_before_destroy:
@@ -12815,6 +14026,7 @@ def own_change(change: Change, host: str) -> Planned:
     hidden = hidden_names(change.type, change.before_sensitive + change.after_sensitive)
     return Planned(
         read_address(change.address), action, change.deposed,
+        previous=read_address(previous) if previous else None,
         provider=provider_address(change.type, host), before=before, after=after,
         reason=change.action_reason, forced=tuple((name,) for name in change.forced),
         marks=tuple((name,) for name in sorted(hidden & {*before, *after})))
@@ -12822,14 +14034,15 @@ def own_change(change: Change, host: str) -> Planned:
 
 def own_record(plan: Plan) -> RealPlan:
     """Return the record of a plan that minigraph has made itself."""
-    host = provider_host(plan.before_refresh)
+    host = plan.host
     changes = [] if plan.mode == "refresh-only" else plan.changes
     objects = {address: Recorded(each.dependencies, each.create_before_destroy,
                                  with_later_parts(each.attributes))
                for address, each in plan.prior.objects.items()}
     return understood(RealPlan(
-        [own_change(change, host) for change in changes], PlanSource(binds_real_tool=False),
-        objects, drift=[own_change(change, host) for change in plan.drift],
+        [own_change(change, host, plan.moves.get(change.address, "")) for change in changes],
+        PlanSource(binds_real_tool=False), objects, tool=Tool("OpenTofu"),
+        drift=[own_change(change, host) for change in plan.drift],
         is_destroy=plan.mode == "destroy"))
 
 
@@ -13602,7 +14815,7 @@ def read_real_plan(data: bytes, name: str) -> RealPlan:
 
 
 # --- the steps of a real plan ---------------------------------------------------------
-# If a has count = 2 and b uses a[0], the graph is {"a[0]": set(), "a[1]": set(), "b": {"a[0]"}}.
+# Planned(aws_x.y[0], DELETE_THEN_CREATE)  ->  {"aws_x.y[0]": {"aws_x.y[0] (destroy)"}, ...}
 
 
 class PlannedConfig(NamedTuple):
@@ -13651,23 +14864,8 @@ def planned_configuration(config: Config, tool: Tool = ANY_TOOL) -> PlannedConfi
                 _, name, *alias = block.address.split(".")
                 recorded = f'provider["{sources.get(name, f"hashicorp/{name}")}"]'
                 found.providers[scope.prefix + ".".join([recorded, *alias])] = node
-            single = single_instances(scope, block) if node in deps else {}  # skip check blocks
-            for target, instances in single.items():
-                deps[node] = deps[node] - {target} | instances
-                deps.update((instance, {target}) for instance in instances)
+        add_single_instances(deps, scope)
     return found
-
-
-def single_instances(scope: Scope, block: Block) -> Deps:
-    """Return the instances that a block refers to by key: {"aws_x.y": {"aws_x.y[0]"}}."""
-    single: Deps = {}
-    whole = set()
-    for target, use in needs_of(scope, block):
-        if use and use.reference.indexed and use.reference.steps[0] != "*":
-            single.setdefault(target, set()).add(target + key_text(use.reference.steps[0]))
-        else:
-            whole.add(target)
-    return {target: instances for target, instances in single.items() if target not in whole}
 
 
 def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
@@ -13677,8 +14875,8 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     loose = {step.name: step for step in steps if step.change.action in unordered}
     steps = [step for step in steps if step.name not in loose]
     has_destroys = any(step.destroys for step in steps)
-    needs = needs_of_objects(plan, steps if has_destroys else [], config.deps)
-    configured = with_instances(steps, config.deps, plan.tool)
+    needs = needs_in_real_plan(plan, steps if has_destroys else [], config.deps)
+    configured = with_instances(steps, config.deps, plan.tool.runs_modules_apart)
     steps += action_steps(plan, config, configured)
     graph = apply_graph(steps, configured, between_providers(steps, configured, [needs]))
     graph.steps.update(loose)
@@ -13796,85 +14994,18 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     return steps
 
 
-def with_instances(steps: Sequence[Step], configured: Deps, tool: Tool = ANY_TOOL) -> Deps:
-    """Return the graph of the configuration, with a node added for each create, update and read.
-
-    A block that refers to aws_x.y waits for all its instances. One that refers to aws_x.y[0] waits
-    only for that instance. If that instance is unchanged, it waits for all, as in Terraform.
-    """
-    graph = dict(configured)
-    every: Deps = {}  # maps each block to a set of both its instances and its dependencies
-    same_key: Deps = {}  # maps module.m.x.y[0] to {module.m[0].x.y[0], module.m[1].x.y[0], ...}
-    for step in steps:
-        own = step.name
-        if step.destroys:
-            continue
-        where = read_address(own)
-        graph[own] = configured.get(where.block, set())
-        if where.block != own:
-            every.setdefault(where.block, set(graph[own])).add(own)
-        keyed = where.block + key_text(where.key)
-        if keyed not in (where.block, own):
-            same_key.setdefault(keyed, set()).add(own)
-    graph.update({**every, **same_key})
-    if tool.runs_modules_apart:
-        part_module_instances(graph, [step.name for step in steps if not step.destroys], configured)
-    return graph
-
-
-def part_module_instances(graph: Deps, names: Sequence[str], configured: Deps) -> None:
-    """Let each step wait only for those resources of its module that are in its own instance.
-
-    It still waits for all that such a resource needs, in every instance of the module.
-    """
-    inside = {name: read_address(name) for name in names if "[" in read_address(name).module}
-    keyed = {where.block + key_text(where.key)
-             for where in inside.values() if where.key is not None}
-    for name, where in inside.items():
-        graph.setdefault(f"{where.module}{where.resource} (all)", set()).add(name)
-    for name, where in inside.items():
-        needs = graph[name]
-        graph[name] = set()
-        for need in needs:
-            other = read_address(need)
-            if other.module != without_keys(where.module) or not is_resource(need):
-                graph[name].add(need)
-            elif need in keyed:
-                graph[name] |= inside.keys() & {where.module + other.resource + key_text(other.key)}
-            else:
-                graph[name] |= graph.keys() & {f"{where.module}{other.resource} (all)"}
-                graph[name] |= configured.get(other.block, set())
-
-
-def needs_of_objects(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
+def needs_in_real_plan(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
     """Return the direct and indirect dependencies of each step's object.
 
-    They come from the state for existing objects, and from the configuration for new ones. Within
-    a module, an object depends only on objects in the same module instance, such as module.m["a"].
+    They come from the state for existing objects, and from the configuration for new ones.
     """
-    where = {step.address: read_address(step.address) for step in steps}
-    homes = {location.block: without_keys(location.module) for location in where.values()}
-    onward: Deps = {}
-    for address, location in where.items():
-        here = f"{location.module}{location.resource} (all)"
-        onward.setdefault(here, set()).add(address)
-        onward.setdefault(f"every {location.block}", set()).add(here)
-    first = {}
-    behind = {}
-    for address, location in where.items():
-        home = homes[location.block]
-        block = location.block
-        if address in plan.objects and not is_data(address):
-            listed = set(plan.objects[address].dependencies)
-        else:
-            if block not in behind:
-                behind[block] = reachable(configured, block)
-            listed = behind[block]
-        first[address] = {
-            f"{location.module}{need[len(home):]} (all)"
-            if homes[need] == home else f"every {need}"
-            for need in homes.keys() & listed}
-    return Needs("recorded", first, onward if plan.source.has_state else {**onward, **first})
+    behind = cache(partial(reachable, configured))
+    listed = {address: set(plan.objects[address].dependencies)
+              if address in plan.objects and not is_data(address)
+              else behind(read_address(address).block)
+              for address in dict.fromkeys(step.address for step in steps)}
+    needs = needs_of_objects(listed, Needs("recorded", listed, {}))
+    return needs if plan.source.has_state else needs._replace(onward={**needs.onward, **needs.first})
 
 
 def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
@@ -20769,39 +21900,7 @@ def loops(survey: Survey) -> Iterator[Located]:
 
 def refused_moves(survey: Survey) -> Iterator[Located]:
     """Yield a finding for the moved blocks that the real tools refuse to plan."""
-    deps: Deps = {}
-    spots = {}
-    moves = moves_in(survey.root.config)
-    for move, block in moves.items():
-        for one, other in product(move.old.inwards()[:-1], move.new.inwards()[:-1]):
-            for ends in ((one, other), (one.with_key(None), other.with_key(None))):
-                if {Move(move.home, *ends), Move(move.home, *ends[::-1])} & moves.keys():
-                    yield block.spot, Finding(
-                        "loop", "error", str(move.old), str(move.new),
-                        Message("This moved block has to run both before and after the one between"
-                                f" {one} and {other}, so no plan can be made"),
-                        "Remove it, or write both of its addresses inside the same module.")
-                    break
-        old, new = (".".join([*move.home, str(side)]) for side in (move.old, move.new))
-        source, *calls = map(survey.causes.block_of, [old, *module_paths(old)])
-        # A download may be stale, and a repeated module may have no instance of this name.
-        is_sure = not any(map(repetition_of, filter(None, calls)))
-        gets_key = source and move.new.key is not None and repetition_of(source)
-        if source and is_sure and not gets_key and not is_downloaded(source.spot):
-            yield block.spot, Finding(
-                "still-declared", "error", old, new,
-                Message(f"This block says that {old} has moved, but it is still declared, so no plan"
-                        " can be made"),
-                f"Remove the block of {old}, or give it another name if it is meant"
-                " to be a new one. Remove the moved block only if nothing has moved.")
-        deps.setdefault(old, set()).add(new)
-        deps.setdefault(new, set())
-        spots[old] = block.spot
-    for loop in find_cycles(deps):
-        yield spots[loop[0]], Finding(
-            "loop", "error", loop[0], loop[1],
-            Message(f"These moved blocks form a loop, so no plan can be made: {' -> '.join(loop)}"),
-            "Remove the moved block that no longer applies.")
+    return impossible_moves(survey.causes)
 
 
 def written_twice(survey: Survey) -> Iterator[Located]:
@@ -29404,7 +30503,8 @@ def logged_needs(steps: Timeline, graph: Deps, tool: Tool = ANY_TOOL) -> Deps:
             closing.append(name)
         else:
             found.append(Step(name, step.address, destroys, late, step.deposed))
-    needs = with_instances([Step(step.address, step.address) for step in found], graph, tool)
+    needs = with_instances([Step(step.address, step.address) for step in found], graph,
+                           tool.runs_modules_apart)
     if any(step.destroys for step in found):
         needs = break_loops(apply_graph(found, needs, [Needs("logged", needs, needs)])).deps
     users = invert(needs) if closing else {}
@@ -30150,10 +31250,26 @@ def sensitive_part(type_name: str, attributes: Attributes | None,
 
 def object_head(address: str, provider: str) -> Document:
     """Return the JSON fields that identify a resource. ``provider`` is in state file syntax."""
-    *data, kind, name = read_address(address).resource.split(".")
+    where = read_address(address)
+    *data, kind, name = where.resource.split(".")
     return {
         "address": address, "mode": "data" if data else "managed", "type": kind, "name": name,
-        "provider_name": provider_source(provider)}
+        "provider_name": provider_source(provider),
+        **({} if where.key is None else {"index": where.key})}
+
+
+def module_tree(objects: Iterable[Document]) -> Document:
+    """Return the "root_module" of "show -json", where each object stands in its own module."""
+    modules: dict[str, Document] = {"": {}}
+    for form in objects:
+        module = modules[""]
+        for address in module_paths(form["address"]):
+            if address not in modules:
+                modules[address] = {"address": address}
+                module.setdefault("child_modules", []).append(modules[address])
+            module = modules[address]
+        module.setdefault("resources", []).append(form)
+    return modules[""]
 
 
 def output_forms(outputs: dict[str, OutputValue]) -> Document:
@@ -30169,16 +31285,13 @@ def state_document(state: State) -> Document:
     return {
         "format_version": "1.0", "terraform_version": state.terraform_version,
         "values": {**present(outputs=output_forms(state.outputs)),
-                   "root_module": present(resources=state_objects(state))}}
+                   "root_module": module_tree(state_objects(state))}}
 
 
 def state_objects(state: State) -> list[Document]:
     """Return all objects in a state, sorted by address, with deposed objects after current ones."""
-    owned = [resource_document(state, address) for address in {**state.objects, **state.deposed}]
-    entries = [{"provider": "", **entry} for entry in [*owned, *state.foreign]]
-    forms = [object_form(*found) for found in objects_in({"resources": entries})]
-    return sorted(forms, key=lambda form: (  # instances of one resource keep the file's order
-        without_keys(form["address"]), form.get("deposed_key", "")))
+    forms = [object_form(*found) for found in objects_in({"resources": resource_documents(state)})]
+    return sorted(forms, key=lambda form: (sort_key(form["address"]), form.get("deposed_key", "")))
 
 
 def object_form(address: str, raw: Document, provider: str) -> Document:
@@ -30191,8 +31304,7 @@ def object_form(address: str, raw: Document, provider: str) -> Document:
     marks = json_text(raw.get("sensitive_attributes"))
     paths = [(name,) for name in values if f'"{name}"' in marks]
     return {
-        **head, **({"index": raw["index_key"]} if "index_key" in raw else {}),
-        "schema_version": raw.get("schema_version", 0), "values": values,
+        **head, "schema_version": raw.get("schema_version", 0), "values": values,
         "sensitive_values": sensitive_part(head["type"], values, paths),
         **present(depends_on=raw.get("dependencies"), tainted=raw.get("status") == "tainted",
                   deposed_key=raw.get("deposed"))}
@@ -30200,20 +31312,30 @@ def object_form(address: str, raw: Document, provider: str) -> Document:
 
 def plan_document(plan: Plan) -> Document:
     """Return a plan in the format of "terraform show -json", without its rarely used keys."""
-    host = provider_host(plan.before_refresh)
+    host = plan.host
     return {
         "format_version": "1.2", "terraform_version": TERRAFORM_VERSION,
         "planned_values": planned_values(plan, host),
         **present(
             resource_drift=[change_form(change, host) for change in plan.drift],
-            resource_changes=[change_form(change, host) for change in plan.changes
-                              if plan.mode != "refresh-only"],
+            resource_changes=[change_form(change, host, plan.moves.get(change.address, ""))
+                              for change in plan.changes if plan.mode != "refresh-only"],
+            variables=variable_forms(plan),
             output_changes={change.name: output_change_form(change) for change in plan.outputs},
             prior_state={} if plan.prior.holds_nothing() else state_document(plan.prior)),
         "configuration": configured_part(plan.stack, host),
         **present(relevant_attributes=relevant_attributes(plan)), "timestamp": plan.timestamp,
         "applyable": not (plan.errors or plan.does_nothing()),
         "complete": not (plan.errors or plan.partial), "errored": bool(plan.errors)}
+
+
+def variable_forms(plan: Plan) -> Document:
+    """Return the value of each variable of the root module that has one."""
+    forms = {}
+    for block in plan.stack.config.of_kind("variable"):
+        with suppress(MinigraphError):  # then the plan has that error, or has not needed the value
+            forms[block.name] = {"value": plain(wholly_unmarked(plan.evaluator.value_of(block)))}
+    return forms
 
 
 def planned_values(plan: Plan, host: str) -> Document:
@@ -30228,15 +31350,16 @@ def planned_values(plan: Plan, host: str) -> Document:
          "schema_version": 0, "values": known_part(change.after),
          "sensitive_values": sensitive_part(change.type, change.after, change.after_sensitive)}
         for change in plan.changes if change.after is not None]
-    return {**present(outputs=forms), "root_module": present(resources=resources)}
+    return {**present(outputs=forms), "root_module": module_tree(resources)}
 
 
-def change_form(change: Change, host: str) -> Document:
+def change_form(change: Change, host: str, previous: str = "") -> Document:
     """Return one entry of resource_changes or resource_drift."""
     actions = OWN_ACTIONS[change.verb].value.split(", ")
     return {
         **object_head(change.address, provider_address(change.type, host)),
-        **present(deposed=change.deposed),
+        **present(module_address=module_of(change.address)[0], previous_address=previous,
+                  deposed=change.deposed),
         "change": {
             "actions": actions[::-1] if change.create_before_destroy else actions,
             "before": known_part(change.before), "after": known_part(change.after),
@@ -30260,35 +31383,56 @@ def output_change_form(change: OutputChange) -> Document:
         "before_sensitive": is_hidden(change), "after_sensitive": is_hidden(change)}
 
 
+def expression_form(config: Config, block: Block, name: str) -> Document:
+    """Return an argument as the "configuration" of a JSON plan has it."""
+    found = [text for use in config.uses[block.address] if use.path[0] == name
+             for text in (use.reference.text, use.reference.target) if text]
+    return {"constant_value": block.body[name], **present(references=found)}
+
+
+def arguments_form(config: Config, block: Block) -> Document:
+    """Return the arguments of a resource or a module call, for the same."""
+    explicit = [use.reference.target for use in config.uses[block.address] if use.explicit]
+    others = RESERVED if block.kind == "module" else META_ARGUMENTS
+    return {
+        "expressions": {name: expression_form(config, block, name)
+                        for name in block.body if name not in others},
+        **{f"{name}_expression": expression_form(config, block, name)
+           for name in ("count", "for_each") if name in block.body},
+        **present(depends_on=explicit)}
+
+
 def configured_part(stack: Stack, host: str) -> Document:
-    """Return the "configuration" section of a JSON plan: providers, resources and outputs."""
-    def expression(block: Block, name: str) -> Document:
-        found = [text for use in stack.config.uses[block.address] if use.path[0] == name
-                 for text in (use.reference.text, use.reference.target)]
-        return {"constant_value": block.body[name], **present(references=found)}
-    outputs = {address[len("output."):]: {
-        "expression": expression(block, "value"),
-        **present(sensitive=TRUTHS[block.body.get("sensitive", False)],
-                  description=block.body.get("description"))}
-        for address, block in sorted(stack.outputs.items())}
-    resources = []
+    """Return the "configuration" section of a JSON plan: the providers, and each module."""
     providers = {}
-    for address, resource in sorted(stack.resources.items()):
-        explicit = [use.reference.target for use in stack.config.uses[address] if use.explicit]
-        head = object_head(address, provider_address(resource.type, host))
-        key = resource.type.partition("_")[0]
-        providers[key] = {"name": key, "full_name": head["provider_name"]}
-        resources.append({
-            **head, "provider_config_key": key, "schema_version": 0,
-            "expressions": {name: expression(resource.block, name) for name in resource.body},
-            **present(depends_on=explicit)})
-    return {**present(provider_config=providers),
-            "root_module": present(outputs=outputs, resources=resources)}
+    modules: dict[Config | None, Document] = {scope.config: {} for scope in scopes_in(stack.config)}
+    for config in filter(None, modules):
+        form = modules[config]
+        for address, block in sorted(config.blocks.items()):
+            about = present(sensitive=is_set(block, "sensitive"),
+                            description=block.body.get("description"))
+            if block.kind == "variable":
+                form.setdefault("variables", {})[block.name] = about
+            elif block.kind == "output":
+                form.setdefault("outputs", {})[block.name] = {
+                    "expression": expression_form(config, block, "value"), **about}
+            elif block.kind == "module":
+                form.setdefault("module_calls", {})[block.name] = {
+                    "source": block.body["source"], **arguments_form(config, block),
+                    "module": modules[config.modules[address]]}
+            elif block.kind in RESOURCES:
+                head = object_head(address, provider_address(block.type, host))
+                key = provider_of(block)
+                providers[key] = {"name": key, "full_name": head["provider_name"]}
+                form.setdefault("resources", []).append({
+                    **head, "provider_config_key": key, "schema_version": 0,
+                    **arguments_form(config, block)})
+    return {**present(provider_config=providers), "root_module": modules[stack.config]}
 
 
 def relevant_attributes(plan: Plan) -> list[Document]:
     """Return the attributes used, directly or indirectly, by any changed resource or output."""
-    changed = [change.address for change in plan.changed()]
+    changed = [without_keys(change.address) for change in plan.changed()]
     changed += [f"output.{output.name}" for output in plan.outputs if output.verb != "noop"]
     uses = [use for node in {*changed, *reachable(plan.deps, *changed)}
             for use in plan.stack.config.uses.get(node, ())]
@@ -30458,6 +31602,8 @@ PLANNED = {
     "update": "will be updated in-place",
     "delete": "will be destroyed",
     "replace": "must be replaced",
+    "read": "will be read during apply",
+    "forget": "will be removed from the state, but will not be destroyed",
     "replace_because_tainted": "is tainted, so it must be replaced",
     "replace_by_request": "will be replaced, as requested",
     "replace_by_triggers": "will be replaced due to changes in replace_triggered_by"}
@@ -30466,7 +31612,19 @@ SYMBOLS = {  # for each action, its symbol in a plan and its description in the 
     "update": ("  ~", "update in-place"),
     "delete": ("  -", "destroy"),
     "replace": ("-/+", "destroy and then create replacement"),
-    "create_before_destroy": ("+/-", "create replacement and then destroy")}
+    "create_before_destroy": ("+/-", "create replacement and then destroy"),
+    "read": (" <=", "read (data resources)"),
+    "forget": ("  .", "forget")}
+PLANNED_BECAUSE = {  # the remark below the heading of a change, by its reason
+    "delete_because_no_resource_config": "because {resource} is not in configuration",
+    "delete_because_no_move_target": "because {resource} is not in configuration",
+    "delete_because_no_module": "because {module} is not in configuration",
+    "delete_because_wrong_repetition": "because the block has gained or lost count or for_each",
+    "delete_because_count_index": "because index {key} is out of range for count",
+    "delete_because_each_key": "because key {key} is not in for_each map",
+    "delete_because_enabled_false": "because enabled is false",
+    "read_because_config_unknown": "config refers to values not yet known",
+    "read_because_dependency_pending": "depends on a resource or a module with changes pending"}
 SUMMARIES = {  # each summary is filled in with the counts of added, changed and destroyed objects
     "plan": "Plan: {} to add, {} to change, {} to destroy.",
     "apply": "Apply complete! Resources: {} added, {} changed, {} destroyed.",
@@ -30490,19 +31648,46 @@ def symbol_of(change: Change) -> tuple[str, str]:
     return SYMBOLS["create_before_destroy" if early else change.verb]
 
 
-def change_text(change: Change) -> str:
+def change_text(change: Change, previous: str = "") -> str:
     """Format one resource change for a plan, with a heading such as "# a.b will be created"."""
     planned = PLANNED[change.verb]
     if change.verb != "create":  # even a new object can have the reason "replace_by_triggers"
         planned = PLANNED.get(change.action_reason, planned)
+    module, mode, kind, name = resource_name(change.address)
     lines = [f"  # {with_key(change.address, change.deposed)} {planned}"]
-    if change.action_reason == "delete_because_no_resource_config":
-        lines.append(f"  # (because {change.address} is not in configuration)")
+    if change.action_reason in PLANNED_BECAUSE:
+        reason = PLANNED_BECAUSE[change.action_reason].format(
+            module=module, resource=f"{kind}.{name}", key=key_text(key_in(change.address)))
+        lines.append(f"  # ({reason})")
+    if previous:
+        lines.append(f"  # (moved from {previous})")
     if change.deposed:
         lines.append("  # (left over from a partially-failed replacement of this instance)")
-    name = change.address.partition(".")[2]
-    lines.append(f'{symbol_of(change)[0]} resource "{change.type}" "{name}" {{')
+    if change.verb == "update" and same(change.before, change.after):
+        lines.append("  # (its values stay, but other ones count as sensitive now)")
+    if change.verb == "forget":
+        change = change._replace(after=change.before)
+    word = "data" if mode == "data" else "resource"
+    lines.append(f'{symbol_of(change)[0]} {word} "{kind}" "{name}" {{')
     return text_of([*lines, *indented(attribute_lines(change)), "    }"])
+
+
+def summary_text(operation: str, counts: tuple[int, int, int], forgotten: int = 0) -> str:
+    """Return the last line of a plan, an apply or a destroy."""
+    text = SUMMARIES[operation].format(*counts)
+    words = "to forget" if operation == "plan" else "forgotten"
+    return f"{text[:-1]}, {forgotten} {words}." if forgotten else text
+
+
+def forgotten_in(plan: Plan) -> int:
+    """Count the objects that leave the state without being destroyed."""
+    return [change.verb for change in plan.changes].count("forget")
+
+
+def mere_moves(plan: Plan) -> list[tuple[str, str]]:
+    """Return the old and the new address of each object that moves and does not change."""
+    unchanged = plan.moves.keys() - {each.address for each in plan.changed() if not each.deposed}
+    return [(plan.moves[address], address) for address in sorted(unchanged, key=sort_key)]
 
 
 def attribute_lines(change: Change) -> list[str]:
@@ -30543,14 +31728,14 @@ def plan_text(plan: Plan) -> str:
                 for change in plan.drift]
         parts.append(text_of(["Note: Objects have changed outside of minigraph", *gone]))
     changes = plan.changed()
-    if changes:
+    if changes or plan.moves:
         parts += action_texts(plan, changes)
     outputs = output_changes(plan.outputs)
     if outputs:
         parts.append(text_of(["Changes to Outputs:", *outputs]))
     if plan.errors and not changes:
         parts.append("Planning failed.\n")
-    elif not (changes or outputs or plan.drift and plan.mode == "refresh-only"):
+    elif not (changes or plan.moves or outputs or plan.drift and plan.mode == "refresh-only"):
         parts.append(f"No changes. {NO_CHANGES[plan.mode]}\n")
     return "".join(f"\n{part}" for part in parts)
 
@@ -30562,10 +31747,13 @@ def action_texts(plan: Plan, changes: list[Change]) -> list[str]:
     heading = "minigraph will perform the following actions:\n"
     if plan.errors:
         heading = "minigraph planned the following actions, but then encountered a problem:\n"
+    if legend:
+        heading = text_of(["Resource actions are indicated with the following symbols:", *legend,
+                           ""]) + heading
     return [
-        text_of(["Resource actions are indicated with the following symbols:", *legend]),
-        heading, *map(change_text, changes),
-        SUMMARIES["plan"].format(*plan_counts(plan)) + "\n",
+        heading, *(f"  # {old} has moved to {new}\n" for old, new in mere_moves(plan)),
+        *(change_text(change, plan.moves.get(change.address, "")) for change in changes),
+        summary_text("plan", plan_counts(plan), forgotten_in(plan)) + "\n",
         *(wrapped(f"Note: {note}") + "\n" for note in plan.notes)]
 
 
@@ -32777,13 +33965,14 @@ def render_page(parts: Mapping[str, PagePart], whole: bool, title: str) -> str:
 
 LOG_ACTIONS = {  # for each action, the words logged when it starts and when it ends
     "create": ("Creating", "Creation"), "update": ("Modifying", "Modifications"),
-    "delete": ("Destroying", "Destruction"), "read": ("Refreshing state", "Refresh")}
+    "delete": ("Destroying", "Destruction"), "read": ("Reading", "Read"),
+    "refresh": ("Refreshing state", "Refresh")}
 REASONS = {"replace_by_request": "requested", "replace_by_triggers": "replace_triggered_by"}
 
 
 def progress_line(kind: str, entry: Entry, object_id: str, elapsed: int) -> str:
     """Return a progress line worded like terraform's, such as "local_file.a: Creating..."."""
-    starting, ending = LOG_ACTIONS[entry.verb]
+    starting, ending = LOG_ACTIONS["refresh" if kind.startswith("refresh") else entry.verb]
     known = f" [id={object_id}]" if object_id else ""
     time = elapsed_text(elapsed)
     if kind.endswith("_start"):
@@ -32811,10 +34000,11 @@ def diagnostic_event(diagnostic: Diagnostic) -> Document:
 
 def resource_form(address: str) -> Document:
     """Return the JSON object that names a resource in the -json log."""
-    kind, name = type_and_name(address)
+    module, _, kind, name = resource_name(address)
     return {
-        "addr": address, "module": "", "resource": address, "resource_key": None,
-        "implied_provider": kind.partition("_")[0], "resource_type": kind, "resource_name": name}
+        "addr": address, "module": module, "resource": module_of(address)[1],
+        "resource_key": key_in(address), "implied_provider": kind.partition("_")[0],
+        "resource_type": kind, "resource_name": name}
 
 
 def shown_id(kind: str, entry: Entry, attributes: Attributes) -> str:
@@ -32833,29 +34023,33 @@ def step_event(kind: str, entry: Entry, object_id: str, elapsed: int) -> Documen
         "resource": resource_form(entry.address), "action": entry.verb, **more})
 
 
-def change_event(kind: str, change: Change) -> Document:
+def change_event(kind: str, change: Change, previous: str = "") -> Document:
     """Return the log line for a planned change, or for one that was made outside of minigraph."""
     reason = change.action_reason.replace("replace_because_", "")
-    form = {"resource": resource_form(change.address), "action": change.verb,
-            **present(reason=REASONS.get(reason, reason))}
+    action = {"forget": "remove", "noop": "move"}.get(change.verb, change.verb)
+    form = {"resource": resource_form(change.address), "action": action,
+            **present(reason=REASONS.get(reason, reason),
+                      previous_resource=previous and resource_form(previous))}
     found = "Drift detected:" if kind == "resource_drift" else "Plan to"
-    return event(kind, f"{change.address}: {found} {change.verb}", change=form)
+    return event(kind, f"{change.address}: {found} {action}", change=form)
 
 
-def summary_event(operation: str, counts: tuple[int, int, int]) -> Document:
+def summary_event(operation: str, counts: tuple[int, int, int], forgotten: int = 0) -> Document:
     """Return the log line with the counts of a plan, an apply or a destroy."""
     add, change, remove = counts
-    return event("change_summary", SUMMARIES[operation].format(*counts), changes={
-        "add": add, "change": change, "import": 0, "remove": remove, "operation": operation})
+    return event("change_summary", summary_text(operation, counts, forgotten), changes={
+        "add": add, "change": change, "import": 0, "remove": remove, **present(forget=forgotten),
+        "operation": operation})
 
 
 def plan_events(plan: Plan) -> Iterator[Document]:
     """Yield the -json log events of a plan: drift, planned changes, the summary and outputs."""
     for change in plan.drift:
         yield change_event("resource_drift", change)
-    for change in plan.changed():
-        yield change_event("planned_change", change)
-    yield summary_event("plan", plan_counts(plan))
+    for change in plan.changes:
+        if change.verb != "noop" or change.address in plan.moves:
+            yield change_event("planned_change", change, plan.moves.get(change.address, ""))
+    yield summary_event("plan", plan_counts(plan), forgotten_in(plan))
     outputs = {output.name: {"sensitive": is_hidden(output), "action": output.verb}
                for output in plan.outputs}
     if outputs:
@@ -32880,7 +34074,8 @@ def status_text(run: Apply) -> str:
     now = time.monotonic()
     longest = min(started, key=started.__getitem__)
     parts.append(f"{len(started)} running, longest {longest} ({int(now - started[longest])}s)")
-    waiting = [step for step, needs in run.graph.deps.items() if longest in needs]
+    behind = reachable(run.needed_by, longest, through=lambda node: node not in run.graph.steps)
+    waiting = sorted(behind & run.graph.steps.keys())
     if waiting:
         parts.append(f"{waiting[0]} waits for it")
     end = max(begun + run.weigh(step) for step, begun in started.items())
@@ -33561,8 +34756,13 @@ def refuse_to_write(path: str) -> None:
             "This name is reserved for configuration, lock or journal files. Choose another name.")
 
 
-def configuration(context: Setting, needed: bool = False, advice: str = "") -> Config:
-    """Return the configuration. If it is ``needed`` but missing, raise an error with ``advice``."""
+def configuration(context: Setting, needed: bool = False, advice: str = "",
+                  is_run: bool = False) -> Config:
+    """Return the configuration. If it is ``needed`` but missing, raise an error with ``advice``.
+
+    If it ``is_run``, a file of variables that nobody names does not count.
+    """
+    variables = [("var-file", NO_FILE), *context.variables] if is_run else context.variables
     directory = context.directory or "."
     if needed and not configuration_files(directory):
         raise ConfigError("No configuration files", what_is_here(directory) + advice)
@@ -33571,8 +34771,8 @@ def configuration(context: Setting, needed: bool = False, advice: str = "") -> C
         tree = Snapshot(context.unit.directory if context.unit else directory, context.variables)
         config = tree.load(tree.top, context.environments(tree)[tree.top])
     else:
-        config = load_stack(directory, context.variables, context.unit)
-    if (name or context.variables) and (problems := input_problems(root_instance(config))):
+        config = load_stack(directory, variables, context.unit)
+    if (name or variables) and (problems := input_problems(root_instance(config))):
         raise ConfigError(problems)
     return config
 
@@ -33774,10 +34974,11 @@ def change_state(context: Setting, change: Callable[[State], str], timed: bool =
 
 
 # --- making and saving plans ----------------------------------------------------------
-# A plan file holds a checksum line, followed by the plan's inputs: configuration, options, state.
+# A plan file holds a checksum line, followed by all that the plan was made from: modules,
+# variables, options, the state, and what functions and data sources have read.
 
-PLAN_START = b'{"minigraph_plan": 2, "digest": "'
-OWN_PLANS = (PLAN_START, FIRST_PLAN)
+PLAN_START = b'{"minigraph_plan": 3, "digest": "'
+OWN_PLANS = (PLAN_START, SECOND_PLAN, FIRST_PLAN)
 
 
 def sealed(content: bytes) -> bytes:
@@ -33785,9 +34986,10 @@ def sealed(content: bytes) -> bytes:
     return PLAN_START + digest(content).encode() + b'"}'
 
 
-def complete_plan(stack: Stack, state: State, options: PlanOptions, read: Read) -> Plan:
+def complete_plan(stack: Stack, state: State, options: PlanOptions, read: Read,
+                  files: PlanFiles | None = None) -> Plan:
     """Make a plan. Add a note to it for any dependency that must be ignored to avoid a cycle."""
-    plan = make_plan(stack, state, options, read, os.getcwd())
+    plan = make_plan(stack, state, options, read, os.getcwd(), files)
     if any(change.verb in ("delete", "replace") for change in plan.changes):
         plan_steps(plan)
     return plan
@@ -33796,7 +34998,7 @@ def complete_plan(stack: Stack, state: State, options: PlanOptions, read: Read) 
 def new_plan(context: Setting, state: State, options: PlanOptions, emit: Emit) -> Plan:
     """Plan the current configuration against a state. ``emit`` is called to log each refresh."""
     stack = plannable(configuration(
-        context, needed=options.mode != "destroy",
+        context, needed=options.mode != "destroy", is_run=True,
         advice=" To remove everything in the state, use the destroy command."))
     context.view.doing(f"Planning {counted(len(stack.resources), 'resource')}")
     plan = complete_plan(stack, state, options, reader(stack, context.runtime(), emit))
@@ -33809,11 +35011,41 @@ def fingerprint(plan: Plan) -> str:
     return digest(plan_text(plan).encode("utf-8", "replace"))
 
 
+def module_key(scope: Scope) -> str:
+    """Return the name of a module in ModuleTexts: "a.b" for module.a.module.b."""
+    return ".".join(scope.prefix.split(".")[1::2])
+
+
+def saved_configuration(config: Config) -> Document:
+    """Return the files of all modules and the values of the variables, for a plan file."""
+    places = {module_key(scope): scope.config.directory for scope in scopes_in(config)}
+    files = grouped(config.sources, os.path.dirname)
+    return {
+        "modules": {key: {os.path.basename(name): config.sources[name] for name in files.get(place, ())}
+                    for key, place in places.items()},
+        "directories": places,
+        "variables": {name: [write_attribute(given.value, "dynamic"), given.is_text]
+                      for name, given in config.inputs.variables.items()
+                      if f"var.{name}" in config.blocks}}
+
+
+def restored_configuration(saved: Document, directory: str) -> Config:
+    """Return the configuration that ``saved_configuration`` has described."""
+    inputs = Inputs(directory)
+    inputs.variables = {name: Given(decode(value, "dynamic"), FROM_PLAN, is_text)
+                        for name, (value, is_text) in saved["variables"].items()}
+    config = load_config(directory, saved["modules"], inputs)
+    for scope in scopes_in(config):  # a link or a download may have decided path.module
+        scope.config.directory = saved["directories"][module_key(scope)]
+    return config
+
+
 def write_plan_file(path: str, plan: Plan) -> None:
     """Write a plan file that only its owner can read, because it holds configuration and state."""
-    content = compact_json({
-        "sources": plan.stack.config.sources, "options": plan.options._asdict(),
+    content = exact_line({
+        **saved_configuration(plan.stack.config), "options": plan.options._asdict(),
         "state": state_text(plan.before_refresh),
+        "answers": [*plan.files.answers.items()], "reads": plan.reads,
         "gone": [[change.address, change.deposed] for change in plan.drift],
         "timestamp": plan.timestamp, "shown": fingerprint(plan)}).encode("utf-8", "replace")
     if os.path.isfile(path):
@@ -33830,12 +35062,12 @@ def is_own_plan(path: str) -> bool:
 def read_plan_file(data: bytes) -> Document:
     """Parse one of minigraph's own plan files. Raise ValueError if it is damaged."""
     if data.startswith(FIRST_PLAN):
-        return plan_of_first_release(data)
+        return plan_of_1_7_0(plan_of_first_release(data))
     start, _, content = data.partition(b"\n")
-    if start != sealed(content):
+    if start.replace(SECOND_PLAN, PLAN_START) != sealed(content):
         raise ValueError("its checksum does not match")
     saved: Document = exact_json(content.decode())
-    return saved
+    return plan_of_1_7_0(saved) if data.startswith(SECOND_PLAN) else saved
 
 
 def does_as_saved(plan: Plan, saved: Document) -> bool:
@@ -33860,10 +35092,17 @@ def load_plan(context: Setting, name: str) -> Plan:
     gone = set(map(tuple, saved["gone"]))
 
     def read(address: str, deposed: str, instance: Instance) -> Attributes | None:
-        return None if (address, deposed) in gone else instance.attributes
-    stack = plannable(load_config(context.directory or ".", {"": saved["sources"]}))
-    state = read_state(saved["state"], name)
-    plan = complete_plan(stack, state, PlanOptions(**saved["options"]), read)
+        if not is_data(address):
+            return None if (address, deposed) in gone else instance.attributes
+        if address not in saved["reads"]:
+            raise MinigraphError("The plan could not read this data source", "Make a new plan.")
+        return dict(saved["reads"][address])
+    stack = plannable(restored_configuration(saved, context.directory or "."))
+    is_ours = is_of_our_types if data.startswith(PLAN_START) else was_ours_in_1_7_0
+    state = read_state(saved["state"], name, is_ours)
+    files = PlanFiles(context.directory)
+    files.answers = {tuple(question): found for question, found in saved["answers"]}
+    plan = complete_plan(stack, state, PlanOptions(**saved["options"]), read, files)
     plan.timestamp = saved["timestamp"]
     if not does_as_saved(plan, saved):
         raise StateError("Saved plan is out of date",
@@ -33878,6 +35117,14 @@ def current_plan(context: Setting, state: State) -> Plan:
     if (planned.lineage, planned.serial) != (state.lineage, state.serial):
         raise StateError(
             "Saved plan is stale", "The state is newer than this plan. Make a new plan.")
+    config = plan.stack.config
+    inputs = Inputs(context.directory).add_usual(context.variables)
+    for block in config.of_kind("variable"):
+        given = inputs.variables.get(block.name)
+        if given and given.source in inputs.chosen and not same(
+                EngineModule(config, inputs).variable(block), plan.evaluator.variable(block)):
+            raise StateError(f"The saved plan has another value for {block.address}", "A plan keeps"
+                             " its values. Apply it without -var and -var-file, or make a new one.")
     return plan
 
 
@@ -34444,6 +35691,28 @@ def output_text(name: str, outputs: dict[str, OutputValue], options: Document) -
     return value if isinstance(value, str) else json_text(value)
 
 
+def typed_address(text: str) -> str:
+    """Return the address of a resource, an instance or a module as plans spell it."""
+    address = text.removeprefix("resource.")
+    if not OBJECT_ADDRESS.fullmatch(address):
+        raise MinigraphError(
+            f'"{address}" is not the address of a resource',
+            "An address is TYPE.NAME, such as local_file.config, or module.NAME. Each may have a"
+            """ key, which needs quotes in a shell: 'module.site["a"].local_file.page[0]'.""")
+    return str(read_address(address))
+
+
+def objects_named(names: Sequence[str], known: Collection[str]) -> list[str]:
+    """Return the objects that are named, or whose block or module is. Each name has to fit one."""
+    found = []
+    for name in names:
+        inside = [name] if name in known else [each for each in known if is_part(each, [name])]
+        if not inside:
+            raise no_such_object(name, known)
+        found += sorted(inside, key=sort_key)
+    return [*dict.fromkeys(found)]
+
+
 def no_such_object(address: str, known: Collection[str]) -> StateError:
     """Return the error for an address that is not in the state."""
     return StateError("No such object in the state",
@@ -34456,11 +35725,8 @@ def objects_at(context: Setting) -> list[Document]:
     if not state:
         raise StateError("No state file was found", f"{context.state_path()} does not exist.")
     found = state_objects(state)
-    known = {form["address"] for form in found}
-    for address in context.arguments:
-        if address not in known:
-            raise no_such_object(address, known)
-    return [form for form in found if form["address"] in (context.arguments or known)]
+    named = set(objects_named(context.arguments, {form["address"] for form in found}))
+    return [form for form in found if form["address"] in named or not context.arguments]
 
 
 def cmd_state_list(context: Setting) -> int:
@@ -34499,12 +35765,7 @@ def plan_options(context: Setting) -> PlanOptions:
     for one, other in CLASHES:
         if given[one] and given[other]:
             raise MinigraphError(f"-{one} and -{other} cannot be used together")
-    named = [[address.removeprefix("resource.") for address in given[option]]
-             for option in ("target", "exclude", "replace")]
-    for address in itertools.chain(*named):
-        if not re.fullmatch(r"[\w-]+\.[\w-]+", address):
-            raise MinigraphError(f'"{address}" is not the address of a resource',
-                                 "An address is TYPE.NAME, such as local_file.config.")
+    named = [list(map(typed_address, given[option])) for option in ("target", "exclude", "replace")]
     mode = next((mode for mode in ("destroy", "refresh-only") if given[mode]), "normal")
     return PlanOptions(mode, given["refresh"], *named)
 
@@ -34597,13 +35858,14 @@ def show_end(view: View, run: Apply, operation: str) -> int:
     failed = bool(run.errors or run.stop.event.is_set())
     outputs = run.state.outputs
     counts = (run.counts["create"], run.counts["update"], run.counts["delete"])
+    view.diagnostics(each for each in failed_checks(run.plan) if each not in run.plan.warnings)
     if failed:
         show_failure(view, run)
     elif view.log:
-        view.event(summary_event(operation, counts))
+        view.event(summary_event(operation, counts, forgotten_in(run.plan)))
         view.event(outputs_event(outputs))
     else:
-        view.write(f"\n{SUMMARIES[operation].format(*counts)}\n")
+        view.write(f"\n{summary_text(operation, counts, forgotten_in(run.plan))}\n")
         if outputs:
             view.write(f"\nOutputs:\n\n{outputs_text(outputs)}")
     return 141 if view.broken else int(failed)
@@ -34615,7 +35877,7 @@ def show_failure(view: View, run: Apply) -> None:
     steps = run.graph.steps.keys()
     skipped = {step: walked.skipped[step] for step in sorted(steps & walked.skipped)}
     ends: Document = {
-        "completed": sorted(steps & walked.completed), "failed": sorted(steps & walked.failed),
+        "completed": sorted(steps & walked.completed), "failed": sorted(walked.failed),
         "skipped": skipped, "not_started": sorted(steps & walked.unstarted)}
     counts = [f"{len(names)} {end.replace('_', ' ')}" for end, names in ends.items() if names]
     message = f"The run did not complete: {', '.join(counts)}."
@@ -34638,12 +35900,11 @@ def show_failure(view: View, run: Apply) -> None:
 
 def cmd_state_rm(context: Setting) -> int:
     """Remove objects from the state, but do not destroy them."""
-    addresses = context.arguments
+    addresses = []
 
     def forget_them(state: State) -> str:
+        addresses.extend(objects_named(context.arguments, {**state.objects, **state.deposed}))
         for address in addresses:
-            if address not in state.objects and address not in state.deposed:
-                raise no_such_object(address, state.objects)
             state.deposed.pop(address, None)
             state.take(address)
         removed = [f"Removed {address}" for address in addresses]
@@ -34666,17 +35927,21 @@ def cmd_untaint(context: Setting) -> int:
 
 
 def mark_object(context: Setting, tainted: bool) -> int:
-    """Mark an object as tainted, or remove that mark."""
-    address = context.arguments[0]
+    """Mark an object as tainted, or remove that mark. A module stands for all its objects."""
+    name = context.arguments[0]
 
     def mark(state: State) -> str:
-        if address not in state.objects:
-            raise no_such_object(address, state.objects)
-        if not tainted and not state.objects[address].tainted:
-            raise StateError(f"{address} is not tainted", "Nothing was changed.")
-        state.objects[address] = state.objects[address]._replace(tainted=tainted)
+        named = objects_named([name], [*filterfalse(is_data, state.objects)])
+        if not is_singled_out(named[0], [name]):
+            raise StateError(f"{name} has count or for_each",
+                             f"Name one instance, such as {shell_word(named[0])}.")
+        addresses = [address for address in named if tainted or state.objects[address].tainted]
+        if not addresses:
+            raise StateError(f"{name} is not tainted", "Nothing was changed.")
+        for address in addresses:
+            state.objects[address] = state.objects[address]._replace(tainted=tainted)
         done = "marked as tainted" if tainted else "successfully untainted"
-        return f"Resource instance {address} has been {done}.\n"
+        return text_of(f"Resource instance {address} has been {done}." for address in addresses)
     return change_state(context, mark)
 
 
@@ -35631,7 +36896,7 @@ def objects_in_state(context: Setting) -> list[str]:
         return []
     others = [without_keys(carried_address(entry)) for entry in state.foreign
               if entry["mode"] == "managed" and entry["instances"]]
-    return [*state.objects, *state.deposed, *others]
+    return [*map(without_keys, filterfalse(is_data, [*state.objects, *state.deposed])), *others]
 
 
 # --- the command line -----------------------------------------------------------------
@@ -35739,7 +37004,7 @@ GIVING_VALUES = "environment var var-file"
 LOCKING = "state lock lock-timeout"
 WRITING = "state-out backup"
 PLANNING = ("destroy refresh-only refresh target exclude replace parallelism input json"
-            f" compact-warnings {LOCKING}")
+            f" compact-warnings var var-file {LOCKING}")
 
 COMMANDS = {
     "validate": Command(cmd_validate, "[PATH...]", f"json {GIVING_VALUES}"),
@@ -36076,8 +37341,8 @@ def completions(line: str, argv: Sequence[str]) -> list[str]:
 def use_rows_of_work_tree(command: str, options: Document, directory: str) -> None:
     """Add a team's rows to the table of types. A comparison of commits takes them from those."""
     names_commits = command == "diff" or re.search(r"\.\.[^.]", options.get("since") or "")
-    if "var" in options and not names_commits and found_above(os.path.abspath(directory),
-                                                              OWN_SETTINGS):
+    is_question = "environment" in options
+    if is_question and not names_commits and found_above(os.path.abspath(directory), OWN_SETTINGS):
         use_team_rows(Snapshot(directory).own_settings.rows)
 
 
@@ -36118,7 +37383,7 @@ def run_command(argv: Sequence[str]) -> int:
         if "ADDRESS" in COMMANDS[name].arguments:
             arguments = [address.removeprefix("resource.") for address in arguments]
         view.color = view.color and not options["no-color"]
-        if "var" in options or name == "timings":  # a key in any address may be a URL
+        if "environment" in options or name == "timings":  # a key in any address may be a URL
             view.hidden = without_plain_secrets
             viewpoint().directory = None if options["format"] in ("json", "sarif") else directory
         view.compact = options.get("compact-warnings", False)

@@ -262,11 +262,11 @@ class Workspaces(Small):
 class ObjectsOfOthers(Small):
     """What minigraph does not work on stays in the state and is shown."""
 
-    ALL = ["module.m.data.aws_x.y", "terraform_data.k[0]", 'terraform_data.k["x"]']
+    ALL = ['terraform_data.k["x"]', "terraform_data.k[0]", "module.m.data.aws_x.y"]
 
     def setUp(self) -> None:
         super().setUp()
-        instances = [{"index_key": key, "schema_version": 0, "attributes": {"id": f"i{key}"}}
+        instances = [{"index_key": key, "schema_version": 0, "attributes": {"id": f"i{key}"}, "provider": f"p[{key}]"}
                      for key in (0, "x")]
         keyed = {"mode": "managed", "type": "terraform_data", "name": "k", "provider": "p",
                  "instances": instances}
@@ -282,19 +282,17 @@ class ObjectsOfOthers(Small):
     def test_every_command_that_looks_shows_them(self) -> None:
         self.assertEqual(self.done("state", "list").splitlines(), self.ALL)
         self.assertEqual(re.findall("^# (.*):", self.done("show"), re.MULTILINE), self.ALL)
-        self.assertEqual(self.done("state", "show", self.ALL[0]), (
+        self.assertEqual(self.done("state", "show", self.ALL[-1]), (
             '# module.m.data.aws_x.y:\n'
             'data "aws_x" "y" {\n    id  = "i"\n    key = (sensitive value)\n}\n'))
         self.done("apply")
         self.assertEqual(self.done("state", "list").splitlines(),
-                         [self.ALL[0], "terraform_data.a", *self.ALL[1:]])
+                         ["terraform_data.a", *self.ALL])
 
-    def test_a_resource_whose_objects_have_keys_is_refused(self) -> None:
+    def test_a_resource_whose_objects_each_have_a_provider_is_refused(self) -> None:
         self.stack({"terraform_data": {"k": {}}})
         error = self.refused("apply")
-        self.assertIn('Error: Instances with keys in the state\n\n  with terraform_data.k,\n'
-                      '  on main.tf.json line 4', error)
-        self.assertIn('terraform_data.k[0], terraform_data.k["x"]', " ".join(error.split()))
+        self.assertIn("minigraph cannot plan terraform_data.k", error)
         self.assertEqual(self.state()["serial"], 1)
         self.done("destroy")
 

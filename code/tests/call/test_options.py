@@ -112,7 +112,7 @@ class WordsAroundThem(InStack):
         self.assertIn("cannot be used together", self.refused("destroy", "-replace=a.b"))
 
     def test_a_target_is_the_address_of_a_resource(self) -> None:
-        for text in ("", "nope", "a.b.c", "a.", "a.b[0]", "module.x.a.b"):
+        for text in ("", "nope", "a.b.c", "a.", "a.b[x]", "a.b[*]", "module.x.a"):
             self.assertIn("An address is TYPE.NAME", self.refused("plan", f"-target={text}"))
 
     def test_version_is_a_command_and_an_option(self) -> None:

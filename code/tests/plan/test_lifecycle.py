@@ -237,7 +237,7 @@ class ReplaceTriggeredBy(InStack):
         self.watching({"input": {"x": 2}}, **watched)
         error = self.refused("plan")
         self.assertIn("on main.tf.json line 12:\n", error)
-        self.assertIn('there is no "zz" in an object', error)
+        self.assertIn('terraform_data.src.input.zz does not exist', error)
 
 
 class Targets(InStack):

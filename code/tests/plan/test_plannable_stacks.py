@@ -1,4 +1,4 @@
-"""What `plan`, `apply` and `destroy` take: four types with plain references, in either spelling; all else is refused first."""
+"""What `plan`, `apply` and `destroy` take: four types, in either spelling; all else is refused first."""
 from __future__ import annotations
 
 import json
@@ -105,9 +105,6 @@ resource "local_file" "kept" {
 
     def test_a_resource_outside_of_the_subset(self) -> None:
         for change, names, advice in (
-                ("count = 1", "count (local_file.kept)", "one resource block for each object"),
-                ("for_each = toset([1])", "for_each (local_file.kept)", "one resource block for each object"),
-                ("file_permission = upper(1)", "expression (local_file.kept)", "evaluates only plain references"),
                 ("provider = local.other", "provider (local_file.kept)", ""),
                 ("provisioner \"local-exec\" {\n  command = 1\n}", "provisioner (local_file.kept)", "")):
             with self.subTest(change):
@@ -117,17 +114,14 @@ resource "local_file" "kept" {
                            "work on any configuration")
 
     def test_any_other_block(self) -> None:
-        os.makedirs(self.path("m"))
-        write(self.directory, "m/main.tf", "")
         for text, names, advice in (
-                ('variable "v" { default = 1 }', "variable (var.v)", "into locals"),
-                ('data "x_y" "d" {}', "data (data.x_y.d)", "locals"),
-                ('module "m" { source = "./m" }', "module (module.m)", "into this directory"),
+                ('data "x_y" "d" {}', "data (data.x_y.d)", "local_file"),
+                ('variable "v" { ephemeral = true }', "ephemeral (var.v)", ""),
+                ('removed {\n  from = terraform_data.b\n  provisioner "local-exec" {}\n}', "provisioner", ""),
+                ('module "m" { source = "acme/m/local" }', "missing module (module.m)", "tofu get"),
                 ('resource "cloud_box" "b" {}', "resource type (cloud_box.b)", "local_file, random_pet, terraform_data"),
-                ('moved {\n  from = terraform_data.b\n  to = terraform_data.a\n}', "moved", ""),
-                ('removed { from = terraform_data.b }', "removed", ""),
                 ('import {\n  to = terraform_data.a\n  id = "x"\n}', "import", ""),
-                ('check "c" {\n  assert {\n    condition = true\n    error_message = "x"\n  }\n}', "check (check.c)", ""),
+                ('check "c" {\n  data "local_file" "d" {}\n}', "a data source in a check (check.c)", ""),
                 ('provider "local" { x = 1 }', "provider (provider.local)", ""),
                 ('terraform {\n  backend "s3" {}\n}', "backend", "terraform.tfstate")):
             with self.subTest(text):

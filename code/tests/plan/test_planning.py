@@ -51,9 +51,9 @@ def applied(content: Any) -> State:
             state.objects[address] = Instance(resource.type, made, False, tuple(sorted(needs[address])),
                                               address in plan.create_before_destroy, (), BUILTIN)
         elif address.startswith("output."):
-            state.outputs[address[7:]] = main.OutputValue(main.evaluate_value(evaluator, plan.stack.outputs[address]))
+            state.outputs[address[7:]] = main.OutputValue(evaluator.evaluate(plan.stack.blocks[address].body["value"]))
         else:
-            evaluator.values[address] = main.evaluate_value(evaluator, plan.stack.locals[address])
+            evaluator.values[address] = evaluator.evaluate(plan.stack.blocks[address].body[address[6:]])
     return state
 
 

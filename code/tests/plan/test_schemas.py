@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 import main
-from main import UNKNOWN, Map, Typed
+from main import UNKNOWN, Map, SetValue
 
 
 def converted(type_name: str, **body: Any) -> dict[str, Any]:
@@ -84,7 +84,7 @@ class Strings(unittest.TestCase):
             self.assertEqual(converted("local_file", filename="f", content=value)["content"], text)
 
     def test_arrays_and_objects_are_refused_empty_ones_too(self) -> None:
-        values: list[Any] = [[], {}, ["x"], {"a": 1}, Map(a="1"), Typed(["x"], ["set", "string"])]
+        values: list[Any] = [[], {}, ["x"], {"a": 1}, Map(a="1"), SetValue(["x"])]
         for value in values:
             self.assertEqual(refused("local_file", filename="f", content=value),
                              wrong_type("content", "string required."))
@@ -131,7 +131,7 @@ class Maps(unittest.TestCase):
         self.assertEqual(converted("random_pet", keepers={})["keepers"], Map())
 
     def test_a_string_or_an_array_is_refused(self) -> None:
-        values: list[Any] = ["x", 5, True, ["x"], Typed(["x"], ["set", "string"])]
+        values: list[Any] = ["x", 5, True, ["x"], SetValue(["x"])]
         for value in values:
             self.assertEqual(refused("time_sleep", create_duration="0s", triggers=value),
                              wrong_type("triggers", "map of string required."))
@@ -166,7 +166,7 @@ class Dynamic(unittest.TestCase):
     """terraform_data takes every value as it is."""
 
     def test_nothing_is_converted(self) -> None:
-        for value in ("1", 1, True, [], {}, [1, None], {"a": UNKNOWN}, Map(a="1"), Typed(None, "string"), UNKNOWN):
+        for value in ("1", 1, True, [], {}, [1, None], {"a": UNKNOWN}, Map(a="1"), main.Null(""), UNKNOWN):
             self.assertIs(converted("terraform_data", input=value)["input"], value)
 
 

@@ -12,7 +12,7 @@ from typing import Any
 from support import RECORDED, InStack, write
 
 import main
-from main import Instance, Map, OutputValue, State, Typed, read_state, state_text
+from main import Instance, Map, OutputValue, State, SetValue, read_state, state_text
 
 BUILTIN = 'provider["terraform.io/builtin/terraform"]'
 LINEAGE = "11111111-2222-4333-8444-555555555555"
@@ -65,8 +65,8 @@ class ValuesThereAndBack(unittest.TestCase):
         "a list": [1, "a", True, None], "an empty list": [], "an object": {"a": 1, "b": [None]}, "an empty object": {},
         "a key that is no name": {"a b": 1, "": 2, "é": 3}, "nested": {"l": [{"x": [[1]]}]},
         "a map": Map({"k": "v"}), "an empty map": Map(), "a map in a list": [Map({"k": "v"}), {"k": "v"}],
-        "a list of a type": Typed(["a"], ["list", "string"]),
-        "a set in an object": {"s": Typed(["a", "b"], ["set", "string"])},
+        "a list of a type": main.ListValue(["a"]),
+        "a set in an object": {"s": SetValue(["a", "b"])},
         "quotes and controls": "\"q\" \\ / \t \n \r \x01 \x7f", "what Go escapes": "<b>&amp; \u2028 \u2029",
         "beyond ASCII": "é ☃ 𝄞 e\u0301", "a template": "${literal} %{x}"}
 
@@ -121,7 +121,7 @@ class InstancesThereAndBack(unittest.TestCase):
 
     def test_sensitive_paths_keep_names_indexes_and_keys(self) -> None:
         paths = (("input",), ("input", 0), ("input", "k", 1))
-        written = [main.write_path(path) for path in paths]
+        written = [main.write_path(path, {"input": Map(k=[1, 2])}) for path in paths]
         self.assertEqual(paths, main.read_paths(written))
         self.assertEqual([{"type": "get_attr", "value": "input"}, {"type": "index", "value": {"value": 0, "type": "number"}}],
                          written[1])
@@ -171,11 +171,11 @@ class Foreign(unittest.TestCase):
     """What minigraph does not understand is written back unchanged, in its place."""
 
     ENTRIES: list[dict[str, Any]] = [
-        {"mode": "data", "type": "local_file", "name": "d", "provider": "p", "instances": [{"attributes": {"n": 1}}]},
+        {"mode": "data", "type": "http", "name": "d", "provider": "p", "instances": [{"attributes": {"n": 1}}]},
         {"mode": "managed", "type": "aws_vpc", "name": "v", "provider": "p", "instances": [{"identity": {"x": None}}]},
-        {"mode": "managed", "type": "terraform_data", "name": "many", "provider": BUILTIN,
+        {"mode": "managed", "type": "null_resource", "name": "many", "provider": BUILTIN,
          "instances": [{"index_key": 0, "attributes": {}}, {"index_key": "k", "attributes": {}}]},
-        {"module": "module.m", "mode": "managed", "type": "terraform_data", "name": "a", "provider": "p", "instances": []}]
+        {"module": "module.m", "mode": "managed", "type": "aws_vpc", "name": "a", "provider": "p", "instances": []}]
 
     def test_it_is_kept_entry_by_entry(self) -> None:
         found = there_and_back(read_state(document(*self.ENTRIES, data("own")), "x"))

@@ -426,7 +426,7 @@ class Data(InDirectory):
 
     def test_the_output_is_the_input(self) -> None:
         values: tuple[Any, ...] = (
-            "s", Decimal("1.5"), [1, None], {"a": {}}, Map(a="1"), main.Typed(["a"], ["set", "string"]))
+            "s", Decimal("1.5"), [1, None], {"a": {}}, Map(a="1"), main.SetValue(["a"]))
         for value in values:
             self.assertTrue(main.same(self.create("terraform_data", input=value)["output"], value))
 

@@ -9,7 +9,7 @@ from typing import Any
 from support import main
 
 from main import (
-    UNKNOWN, Change, Diagnostic, Entry, Instance, Map, OutputChange, OutputValue, Place, Typed,
+    UNKNOWN, Change, Diagnostic, Entry, Instance, Map, OutputChange, OutputValue, Place, SetValue,
     Unknown)
 
 LOCAL = 'provider["registry.terraform.io/hashicorp/local"]'
@@ -191,7 +191,7 @@ class StateForm(unittest.TestCase):
     def test_outputs_have_their_type(self) -> None:
         state = main.State()
         state.outputs = {"k": OutputValue(Map(b="1"), True),
-                         "s": OutputValue(Typed(["x"], ["set", "string"]))}
+                         "s": OutputValue(SetValue(["x"]))}
         self.assertEqual(main.state_document(state)["values"]["outputs"], {
             "k": {"sensitive": True, "value": {"b": "1"}, "type": ["map", "string"]},
             "s": {"sensitive": False, "value": ["x"], "type": ["set", "string"]}})

@@ -9,7 +9,7 @@ from typing import Any, Optional
 
 from support import allowed, main
 
-from main import UNKNOWN, Change, Instance, Map, OutputChange, OutputValue, Typed
+from main import UNKNOWN, Change, Instance, Map, OutputChange, OutputValue, SetValue
 
 
 def change(address: str, verb: str, before: Optional[dict[str, Any]],
@@ -22,7 +22,7 @@ def plan(*changes: Change, mode: str = "normal", **rest: Any) -> Any:
     """Return what plan_text looks at."""
     parts: dict[str, Any] = {"drift": [], "outputs": [], "errors": [], "notes": []}
     changed = [item for item in changes if item.verb != "noop"]
-    return SimpleNamespace(mode=mode, changes=list(changes), changed=lambda: changed,
+    return SimpleNamespace(moves={}, mode=mode, changes=list(changes), changed=lambda: changed,
                            **{**parts, **rest})
 
 
@@ -166,7 +166,7 @@ class Values(Case):
             "    ]", "}"])
 
     def test_a_list_of_the_real_tool_is_compared_as_a_list(self) -> None:
-        self.assertEqual(edit(main.Typed(["a"], ["list", "string"]), ["a", "b"]), edit(["a"], ["a", "b"]))
+        self.assertEqual(edit(main.ListValue(["a"]), ["a", "b"]), edit(["a"], ["a", "b"]))
 
     def test_a_change_of_type_shows_both_values_whole(self) -> None:
         self.assertEqual(edit(42, "42"), '  ~ o = 42 -> "42"')
@@ -306,7 +306,7 @@ class Outputs(Case):
         self.assertEqual(main.outputs_text({
             "whole": OutputValue({"id": "3f", "big": 12345678901234567890}),
             "ml": OutputValue("a\nb\n"),
-            "secret": OutputValue("x", True), "set": OutputValue(Typed(["k"], ["set", "string"]))}),
+            "secret": OutputValue("x", True), "set": OutputValue(SetValue(["k"]))}),
             "\n".join((
                 "ml = <<-EOT", "    a", "    b", "EOT", "secret = (sensitive value)", "set = [",
                 '    "k",', "]",

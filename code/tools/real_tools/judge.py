@@ -2,7 +2,7 @@
 
     python3 code/tools/real_tools/judge.py [--tool terraform] [--seed N] [KIND=NUMBER ...]
 
-The kinds are expressions, instances, plans, handovers and constraints. Without any, a few of each run, as in CI.
+The kinds are expressions, arguments, instances, plans, handovers and constraints. Without any, a few of each run, as in CI.
 """
 from __future__ import annotations
 
@@ -81,6 +81,30 @@ def expressions(tool: str, seeds: range) -> Iterator[str]:
                 yield "left open"
             else:
                 yield f"wrong: {code} is {real}, not {ours}"
+
+
+def arguments(tool: str, seeds: range) -> Iterator[str]:
+    """The engine gives an argument the value, the type and the sensitive marks that the real tool has stored."""
+    for start in range(0, len(seeds), 250):
+        codes = {f"r{seed}": random_expressions.expression(random.Random(seed)).replace('"a,b"', 'sensitive("a,b")')
+                 for seed in seeds[start:start + 250]}
+        trial = Trial(tool, {"main.tf": random_expressions.SCOPE})
+        trial.real("apply", "-auto-approve")
+        Path(trial.directory, "drawn.tf").write_text("".join(
+            f'resource "terraform_data" "{name}" {{\n  input = try({code}, "error")\n}}\n'
+            for name, code in codes.items() if "/" not in code.split() and "log(" not in code  # no state holds infinity
+            and "pow(" not in code), encoding="utf-8")
+        trial.real("apply", "-auto-approve")
+        state = main.read_state(Path(trial.directory, "terraform.tfstate").read_text(encoding="utf-8"), "")
+        plan = main.make_plan(main.plannable(main.load_config(trial.directory)), state, main.PlanOptions(),
+                              lambda address, deposed, instance: instance.attributes)
+        for error in plan.errors:
+            yield "both refuse" if state.objects[error.address].attributes["input"] == "error" else "refused by us alone"
+        for change in plan.changes:
+            real, ours = ((main.write_attribute(side["input"], "dynamic"), marks) for side, marks in (
+                (change.before, change.before_sensitive), (change.after, change.after_sensitive)))
+            if code := codes.get(change.address.partition(".")[2]):
+                yield "same" if change.verb == "noop" else f"wrong: {code} is {real}, not {ours}"
 
 
 def instances(tool: str, seeds: range) -> Iterator[str]:
@@ -181,13 +205,13 @@ def command() -> int:
     parser.add_argument("--tool", default="tofu")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("kinds", nargs="*", default=["expressions=2000", "instances=20", "plans=20", "handovers=2",
-                                                     "constraints=400"])
+                                                     "constraints=400", "arguments=250"])
     given, status = parser.parse_args(), 0
     if not shutil.which(given.tool):
         parser.error(f"{given.tool} is not on PATH")
     for kind, number in (each.split("=") for each in given.kinds):
         compare = {"expressions": expressions, "instances": instances, "plans": plans, "handovers": handovers,
-                   "constraints": constraints}[kind]
+                   "constraints": constraints, "arguments": arguments}[kind]
         counts: Counter[str] = Counter()
         for verdict in compare(given.tool, range(given.seed, given.seed + int(number))):
             counts[verdict.partition(":")[0]] += 1
