@@ -25,7 +25,8 @@ The reading path: these functions, in this order, are the engine.
   Apply                 each step: its entry in the journal, its provider, the state
 
 More starting points: read_native turns native syntax into the form of JSON syntax, Parser makes
-a tree of an expression, Evaluator computes it, and review_config decides what review reports.
+a tree of an expression, Evaluator computes it, EngineModule gives it the planned objects, and
+review_config decides what review reports.
 
 Contents (search for the name of a section; each uses only what stands above it, and the table):
 
@@ -1168,26 +1169,15 @@ def references_in(tree: Expression, hidden: frozenset[str] = frozenset()) -> lis
 
 # One part of a template: literal text, a reference, or None for any other expression.
 Part = Union[str, Reference, None]
-PLAIN_REFERENCE = lazy_pattern(rf"{BLANKS}({NAME}(?:{FIXED_STEP})*){BLANKS}")
 
 
 @cached_for_one_command
 def parse_template(text: str) -> tuple[Part, ...]:
     """Return the texts and plain references of a template. Invalid syntax gives (None,)."""
-    with suppress(SyntaxProblem, RecursionError):
-        parts = template_parts(text)
-        if "directive" not in dict(parts):  # in a loop, a name may mean something else
-            return tuple([code if kind == "lit" else plain_reference(kind, code)
-                          for kind, code in parts])
-    return (None,)
-
-
-def plain_reference(kind: str, code: str) -> Reference | None:
-    """Return the reference in a part of a template, if only comments stand around it."""
-    match = DOTTED.fullmatch(code) or PLAIN_REFERENCE.fullmatch(code)
-    if match and kind == "ref" and match[1] not in CONSTANTS:
-        return parse_reference(match[1])
-    return None
+    tree = tree_of(text)
+    return tuple([
+        node.value if node.kind == "reference" or node.kind == "literal" and type(node.value) is str
+        else None for node in (tree.parts if tree.kind == "template" else [tree])])
 
 
 def address_tree(written: str) -> Expression:
@@ -3282,6 +3272,8 @@ def digest(data: bytes) -> str:
 
 def is_known(value: Value) -> bool:
     """Return whether a value and everything in it is known."""
+    if value is None or type(value) is str:  # most values are
+        return True
     if isinstance(value, dict):
         return all(is_known(item) for item in value.values())
     if isinstance(value, list):
@@ -3331,6 +3323,8 @@ def same(left: Value, right: Value) -> bool:
 
     A null without a type equals every null, because releases up to 1.7.0 stored all nulls so.
     """
+    if type(left) is str:  # most values are
+        return bool(left == right)
     if left is None or right is None:
         return left is right or isinstance(left or right, Null)
     if not (isinstance(left, COLLECTIONS) and isinstance(right, COLLECTIONS)):
@@ -3775,7 +3769,8 @@ def joined_text(pieces: Sequence[Value]) -> Value:
     first = next(piece for piece in pieces if isinstance(piece, Unknown))
     result.refined = not first.origin.resource
     # The real tools leave out a last letter, because an accent might follow it.
-    result.prefix = re.sub(r"[^\W_]\Z", "", "".join(pieces[:pieces.index(first)]))
+    start = "".join(pieces[:pieces.index(first)])
+    result.prefix = start[:-1] if start[-1:].isalnum() else start
     return result
 
 
@@ -5490,6 +5485,10 @@ class Evaluator:
 
     def template(self, text: str, bound: Bound = UNBOUND) -> Value:
         """Evaluate a template to a string. A lone expression such as "${a.b}" keeps its type."""
+        # Only the subclasses have unknown values whose origin somebody asks for.
+        parts = parse_template(text) if type(self) is Evaluator and not bound else ()
+        if len(parts) > 1 and None not in parts:
+            return self.plain_text(parts)
         return self.compute(tree_of(text), bound)
 
     def plain_text(self, parts: Sequence[Part]) -> Value:
@@ -8502,7 +8501,7 @@ def is_resource(address: str) -> bool:
 
 def is_data(address: str) -> bool:
     """Return whether a node is a data source, which is read but never made or destroyed."""
-    return module_of(address)[1].startswith("data.")
+    return "data." in address and module_of(address)[1].startswith("data.")
 
 
 def resource_graph(deps: Deps, others: Iterable[str] = ()) -> Deps:
@@ -10237,7 +10236,8 @@ def resource_documents(state: State) -> Iterator[Document]:
         yield from others.get(resource, ())
         module, mode, kind, name = resource
         instances = []
-        for address in sorted(ours.get(resource, ()), key=sort_key):
+        addresses = ours.get(resource, [])
+        for address in sorted(addresses, key=sort_key) if addresses[1:] else addresses:
             index = {} if key_in(address) is None else {"index_key": key_in(address)}
             for deposed, instance in state.objects_of(address).items():
                 instances.append({**index, **instance_document(instance, deposed)})
@@ -10274,15 +10274,24 @@ def plain_number(value: Decimal | Unknown) -> float | None:
     return float(value) if isinstance(value, Decimal) else None
 
 
+def null_for_unknown(value: Value) -> None:
+    """Return None (null in JSON) for an unknown value, and raise TypeError for any other."""
+    if not isinstance(value, Unknown):
+        raise TypeError
+
+
 compact_json = json.JSONEncoder(  # serializes a value as one line of JSON
     ensure_ascii=False, check_circular=False, separators=(",", ":"), default=plain_number).encode
+json_without_fractions = json.JSONEncoder(  # the same, but a fraction raises TypeError
+    ensure_ascii=False, check_circular=False, separators=(",", ":"), default=null_for_unknown).encode
 
 
 def exact_line(value: Value) -> str:
     """Return a value as one line of JSON, with all the digits of its fractions."""
-    line = compact_json(value)
-    may_have_fraction = re.search(r"[:,\[]-?(\d+[.e]|Infinity)", line)
-    return json_text(value).replace("\n", "") if may_have_fraction else line
+    try:
+        return json_without_fractions(value)  # this is much faster
+    except TypeError:
+        return json_text(value).replace("\n", "")
 
 
 def state_pieces(state: State) -> Iterator[str]:
@@ -10863,7 +10872,7 @@ class EngineModule(ModuleInstance):
             address = self.address_of(block, key)
             value = Unknown(value.sample, Origin(f"{address}.{name}", UNTIL_APPLY, address))
             value.not_null = name == "id" and block.type == "terraform_data"
-        for path in sorted(sensitive, key=len, reverse=True):
+        for path in sorted(sensitive, key=len, reverse=True) if sensitive else ():
             if path[0] == name:
                 value = with_mark(value, path[1:])
         return value
@@ -10910,6 +10919,23 @@ class EngineModule(ModuleInstance):
         if steps and steps[0] in attributes:
             return follow(self.attribute(block, key, steps[0]), steps[1:], text)
         return follow(self.instance_value(block, key), steps, text)
+
+    def joined_attributes(self, text: str) -> Value:
+        """Return the value of a template such as "a-${x.y.id}", or None if it is not that simple.
+
+        Most templates of a large stack are, and the general way takes three times as long.
+        """
+        pieces = []
+        for part in parse_template(text):
+            piece: Value = part
+            if isinstance(part, Reference) and len(part.steps) == 1:
+                attributes, _ = self.objects.get((part.target, None), ({}, ()))
+                if part.steps[0] in attributes:
+                    piece = self.attribute(self.config.blocks[part.target], None, part.steps[0])
+            if type(piece.sample if type(piece) is Unknown else piece) is not str:
+                return None
+            pieces.append(piece)
+        return pieces[0] if len(pieces) == 1 and isinstance(part, Reference) else joined_text(pieces)
 
     # 2. Unknown values
 
@@ -10996,10 +11022,10 @@ class EngineModule(ModuleInstance):
 
     def template(self, text: str, bound: Bound = UNBOUND) -> Value:
         """Evaluate a template. An error names the part that fails, and quotes no secret."""
-        tree = tree_of(text)
         try:
-            return self.compute(tree, bound)
+            return self.joined_attributes(text) or self.compute(tree_of(text), bound)
         except InvalidValue as error:
+            tree = tree_of(text)
             summary, detail, *_ = error.diagnostics[0]
             if error.origin:
                 detail = f"{error.origin.name} {error.origin.reason}"
@@ -11210,6 +11236,8 @@ def with_unknown_computed(type_name: str, args: Attributes,
 def hidden_paths(type_name: str, paths: Iterable[Path]) -> tuple[Path, ...]:
     """Return ``paths`` plus the paths that the type's schema marks as sensitive, sorted."""
     own = [(name,) for name in schema_of(type_name).sensitive]
+    if not paths and len(own) < 2:
+        return tuple(own)
     found = {repr(path): path for path in [*own, *paths]}
     return tuple(found[text] for text in sorted(found))
 
@@ -11573,8 +11601,10 @@ class Plan:
         """Add the change of an object."""
         self.changes.append(change)
         if change.verb not in ("noop", "read"):
-            address = read_address(change.address)
-            self.changing.update((address.block, address.module + address.resource))
+            self.changing.add(without_keys(change.address))
+            if "[" in change.address:
+                module, _, kind, name = resource_name(change.address)
+                self.changing.add(f"{module}.{kind}.{name}")
 
     def changed(self) -> list[Change]:
         """Return the changes that do something."""
@@ -13217,9 +13247,10 @@ class Stop:
 
 
 def shown_attributes(instance: Instance) -> Attributes:
-    """Return the attributes of an object that a log may show."""
-    hidden = hidden_names(instance.type, instance.sensitive) if instance.sensitive else ()
-    return {name: value for name, value in instance.attributes.items() if name not in hidden}
+    """Return the attributes of an object for a log, which shows the id unless it holds a secret."""
+    if instance.sensitive and "id" in hidden_names(instance.type, instance.sensitive):
+        return {**instance.attributes, "id": None}
+    return instance.attributes
 
 
 def hide_secrets(error: BaseException | None, instance: Instance) -> None:

@@ -29,9 +29,9 @@ class Templates(unittest.TestCase):
                 self.assertEqual([("ref", code), ("lit", " "), ("ref", "local.x")],
                                  main.template_parts("${%s} ${local.x}" % code))
 
-    def test_white_space_is_trimmed_by_the_real_tools_alone(self) -> None:
+    def test_a_tilde_trims_white_space(self) -> None:
         self.assertEqual([("lit", "a "), ("trimming", "local.x")], main.template_parts("a ${~ local.x ~}"))
-        self.assertEqual(("a ", None), main.parse_template("a ${local.x ~}"))
+        self.assertEqual(("a", main.parse_reference("local.x")), main.parse_template("a ${~ local.x}"))
         self.assertNotIn(None, main.parse_template("${local.x} {~}"))
 
 
@@ -62,12 +62,12 @@ class WhatPlanComputes(unittest.TestCase):
 
     def test_plain_references(self) -> None:
         for text in ("${local.x}", "${ local.x }", "${terraform_data.a.output[0]}", '${local.x["k"].0}', "${path.module}",
-                     "${terraform.workspace}"):
+                     "${terraform.workspace}", "${(local.x)}"):
             self.assertIsInstance(main.parse_template(text)[0], main.Reference, text)
 
     def test_everything_else(self) -> None:
-        for code in ("upper(local.x)", "local.x + 1", "local.x ? 1 : 2", "[for x in local.l : x]", "(local.x)", "local.x[*].y",
-                     "local.x.*.y", "local.x[local.i]", '"text"', "5", "true", "null", "-local.x", "!local.x", "local.x == 1"):
+        for code in ("upper(local.x)", "local.x + 1", "local.x ? 1 : 2", "[for x in local.l : x]", "local.x[*].y",
+                     "local.x.*.y", "local.x[local.i]", "5", "true", "null", "-local.x", "!local.x", "local.x == 1"):
             self.assertEqual((None,), main.parse_template("${%s}" % code), code)
         self.assertEqual((None,), main.parse_template("%{ if true }x%{ endif }"))
 

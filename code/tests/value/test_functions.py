@@ -212,7 +212,7 @@ class Numbers(Values):
             length(range(1024))  ->  1024
             range(1025)  ->  error
             range(1, 3, -1)  ->  error
-            range(0, 1, 0.5)  ->  open""")
+            range(0, 1, 0.5)  ->  [0,0.5]""")
 
 
 class Networks(Values):
