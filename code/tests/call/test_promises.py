@@ -73,6 +73,12 @@ class Stored(InStack):
                 self.assertIn("Apply complete!", self.done("apply", file))
                 self.assertIn("Saved the plan", self.done("plan", f"-out={file}"))
 
+    def test_a_plan_that_left_objects_with_keys_alone_still_does(self) -> None:
+        """Its state also has nulls without a type, which must replace nothing."""
+        self.lay_out("7fcf6bf planned")
+        self.assertIn("1 added, 0 changed, 0 destroyed", self.done("apply", "saved.plan"))
+        self.assertIn("terraform_data.row[0]", self.done("state", "list"))
+
     def test_a_damaged_one_says_so(self) -> None:
         self.lay_out("9ad7bf5 planned")
         write(self.directory, "plan.out", LEFT["9ad7bf5 planned"]["plan.out"].replace("autumn", "winter"))
@@ -175,7 +181,7 @@ class Called(unittest.TestCase):
     def test_each_is_what_it_was_in_every_release(self) -> None:
         now = interface_of(main, main.__all__)
         releases = list(map(json.loads, (RECORDED / "interfaces.jsonl").read_text().splitlines()))
-        self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394"],
+        self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394", "7fcf6bf"],
                          [each["release"] for each in releases])
         for each in releases:
             changed = [name for name, old in each["has"].items() if name not in now or not still_fits(name, old, now[name])]

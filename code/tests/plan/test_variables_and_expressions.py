@@ -1,0 +1,166 @@
+"""The values of a plan and an apply: where they come from, what they must fulfil, and what stays hidden."""
+from __future__ import annotations
+
+import os
+from unittest import mock
+
+from engine import Engine, call, condition, file, output, thing
+from native import block
+from support import main
+
+SECRET = block('variable "s"', "sensitive = true")
+
+
+class Variables(Engine):
+
+    def test_a_later_source_wins_and_a_file_that_nobody_names_is_not_read(self):
+        self.root("".join(block(f'variable "{name}"', 'default = "default"') for name in "abcdef")
+                  + output("o", "[var.a, var.b, var.c, var.d, var.e, var.f, terraform.workspace]"))
+        os.environ.update(TF_VAR_b="shell", TF_VAR_c="shell")
+        self.files({"terraform.tfvars": 'c = "usual"\nd = "usual"', "x.auto.tfvars": 'd = "auto"\ne = "auto"',
+                    "other.tfvars": 'a = "other"', "named.tfvars": 'e = "named"\nf = "named"'})
+        self.done("apply")
+        self.assertEqual("default shell usual auto auto default default".split(), self.value("o"))
+        self.done("apply", "-var=e=first", "-var-file=named.tfvars", "-var", "f=last")
+        self.assertEqual(["named", "last"], self.value("o")[4:6])
+
+    def test_a_missing_value_says_how_to_give_one(self):
+        self.root(block('variable "size"') + thing("a"))
+        self.files({"terraform.tfvars": "sise = 1"})
+        self.stops("Pass -var=size=VALUE", "-target=terraform_data.a")
+        self.stops('There is no variable "sise" terraform.tfvars:1')
+
+    def test_type_and_nullable_hold_in_a_module(self):
+        inner = block('variable "n"', "type = number", "nullable = false", "default = 3") + output("n", "var.n")
+        self.applied(call("a", "n = null") + call("b", 'n = "4"') + output("o", "[module.a.n, module.b]"), m=inner)
+        self.assertEqual([3, {"n": 4}], self.value("o"))
+        self.root(call("a", 'n = "x"'))
+        self.stops("Invalid value for module.a.var.n on main.tf line 3")
+        self.root(call("a", "n = null"), m=block('variable "n"', "nullable = false"))
+        self.stops("It is null, but has nullable = false")
+
+
+class Conditions(Engine):
+
+    def test_a_validation_names_the_source_of_the_value(self):
+        self.root(block('variable "v"', condition("validation", 'can(regex("^[a-z]+(-[a-z]+)*$", var.v))', '"Not ${var.v}."')))
+        self.stops("Not A. The value is from -var.", "-var=v=A")
+        self.done("apply", "-var=v=a-name-that-is-longer-than-a-question-would-try")
+
+    def test_what_is_unknown_in_the_plan_is_checked_before_anything_uses_it(self):
+        late = 'terraform_data.a.id == ""'
+        inner = block('variable "v"', condition("validation", "var.v")) + thing("b", "input = var.v")
+        for text in (thing("a") + thing("b", block("lifecycle", condition("precondition", late))),
+                     thing("a", block("lifecycle", condition("postcondition", 'self.id == ""')))
+                     + thing("b", "input = terraform_data.a.id"),
+                     thing("a") + output("o", "1", condition("precondition", late)),
+                     thing("a") + call("m", f"v = {late}")):
+            with self.subTest(text):
+                self.root(text, m=inner)
+                self.done("plan")
+                self.stops("It does not hold.")
+                self.assertEqual("a", self.held())
+                self.assertIn("It does not hold.", self.refused("plan"))
+                os.remove(self.path("terraform.tfstate"))
+
+    def test_an_object_that_stays_is_checked_too_and_can_still_be_destroyed(self):
+        self.applied(thing("b"))
+        self.root(thing("a") + thing("b", block("lifecycle", condition("precondition", 'terraform_data.a.id == ""'))))
+        self.stops("Precondition failed with terraform_data.b")
+        self.assertIn("2 destroyed", self.done("destroy"))
+
+    def test_a_check_block_only_warns(self):
+        self.root(thing("a") + block('check "c"', condition("assert", 'terraform_data.a.id == ""')))
+        for ran in (self.run_main("apply"), self.run_main("apply")):
+            self.assertEqual((0, 1), (ran.status, ran.err.count("Warning: Check failed")))
+
+
+class Expressions(Engine):
+
+    def test_the_clock_and_chance_are_asked_once_in_the_apply(self):
+        self.root(block("locals", 'v = "${uuid()} ${formatdate("YYYY", timestamp())}"') + file("a", "local.v")
+                  + file("b", "local.v") + output("o", "local.v"))
+        self.assertIn("o = (known after apply)", self.done("plan"))
+        self.done("apply")
+        self.assertEqual([self.value("o")] * 2, [self.text("a.txt"), self.text("b.txt")])
+        self.assertRegex(self.value("o"), r"^[-0-9a-f]{36} 20\d\d$")
+
+    def test_no_unknown_of_the_plan_lives_on_in_the_apply(self):
+        self.applied(thing("a", "count = 2", "input = count.index") + block("locals", "all = terraform_data.a")
+                     + thing("b", "count = 2", "input = [terraform_data.a[*].output[*], try(local.all[count.index].output, 9)]")
+                     + output("o", "terraform_data.b[1].output"))
+        self.assertEqual([[[0], [1]], 1], self.value("o"))
+
+    def test_a_result_that_is_not_chosen_may_fail(self):
+        self.applied(thing("a", "count = 0") + output("o", """[false ? [terraform_data.a[0].id] : ["b", "a"], element([1, 2], -1),
+            true ? {} : { id = terraform_data.a[0].id }, true ? 1 : bcrypt("a"), issensitive(true ? 1 : sensitive(2))]"""))
+        self.assertEqual([["b", "a"], 2, {}, 1, True], self.value("o"))
+
+    def test_the_state_has_the_true_types(self):
+        self.applied(thing("a", 'input = [toset([2, 1]), tomap({ a = true }), tostring(null), split(",", "a"), 1 / 3]')
+                     + output("o", "terraform_data.a.output"))
+        self.assertEqual(["tuple", [["set", "number"], ["map", "bool"], "string", ["list", "string"], "number"]],
+                         self.state()["outputs"]["o"]["type"])
+        self.done("plan", "-detailed-exitcode")
+        self.root(self.text("main.tf").replace("toset([2, 1])", "tolist([1, 2])"))
+        self.assertEqual("update a", self.actions())
+
+
+class ADoubtIsAnError(Engine):
+
+    def test_it_never_becomes_a_deletion(self):
+        self.applied(thing("a", "count = 1") + call("m", "count = 1"), m=thing("b"))
+        before = self.text()
+        for line, words in (
+                ("count = var.none", "No value for var.none"), ("count = [1][2]", 'In [1][2]: '),
+                ("count = length(terraform_data.new.id)", "-target=terraform_data.new"),
+                ("count = length(uuid())", "It needs uuid(), which is unknown until apply"),
+                ('count = try(length(bcrypt("a")), 0)', "cannot compute bcrypt()"),
+                ('count = try(yamldecode("1_000"), 0)', "cannot compute yamldecode()"),
+                ("count = 1 / 0", "division by zero"), ("count = true ? 1 : []", "the same type"),
+                ("count = -1", "not negative"), ("count = null", "other than null"),
+                ('count = length(file("gone"))', "the file gone is not there"),
+                ('count = length(file("."))', "cannot be read"),
+                ("for_each = []", "toset()"), ("for_each = sensitive({})", "nonsensitive()")):
+            with self.subTest(line):
+                self.root(thing("new") + thing("a", line) + call("m", line) + ('variable "none" {}' if "var." in line else ""))
+                self.stops(words)
+                self.assertNotIn("destroyed", self.run_main("plan").out)
+                self.assertEqual(before, self.text())
+
+    def test_a_pattern_that_backtracks_without_end_is_given_up(self):
+        self.root(output("o", f'can(regex("^(a+)+$", "{"a" * 60}!"))'))
+        with mock.patch.object(main, "MAX_MATCH_SECONDS", 0.01):
+            self.stops("cannot compute regex()")
+
+    def test_instances_that_multiply_have_a_limit(self):
+        self.root(call("m", "count = 3"), m=thing("a", "count = 3"))
+        with mock.patch.object(main, "MAX_INSTANCES", 8):
+            self.stops("Too many instances")
+
+
+class Secrets(Engine):
+
+    def test_no_plan_log_or_error_shows_one(self):
+        for text in (file("a", "upper(var.s)") + file("b", '"${local_file.a.content}!"'),
+                     block("random_pet.a", "prefix = var.s"), output("o", "[var.s]"),
+                     thing("a", "input = { a = 1 }[var.s]"), thing("a", "input = var.s.x"), thing("a", "input = file(var.s)"),
+                     thing("a", "for_each = { a = var.s }", "input = each.value[0]"),
+                     block("time_sleep.a", "create_duration = var.s"), block("data.local_file.a", "filename = var.s"),
+                     block("local_file.a", 'filename = "main.tf/${var.s}"', 'content = ""'),
+                     output("o", "1", condition("precondition", 'var.s == ""', "var.s"))):
+            self.root(SECRET + text)
+            for words in (["apply"], ["destroy"], ["apply", "-json"]):
+                told = self.told(*words, "-var=s=walnut").lower()
+                self.assertNotIn("walnut", told + self.told("show").lower(), text)
+
+    def test_the_state_marks_each_part_as_the_real_tools_do(self):
+        self.applied(SECRET + thing("a", "input = { m = tomap({ k = var.s }), open = 1 }")
+                     + output("o", "terraform_data.a.input.open"), "-var=s=x")
+        path, = self.state()["resources"][0]["instances"][0]["sensitive_attributes"]
+        self.assertEqual(["get_attr", "get_attr", "index"], [step["type"] for step in path])
+
+    def test_a_new_mark_is_an_update_that_leaves_the_file_alone(self):
+        self.applied(file("a", '"x"'))
+        self.assertIn("0 added, 1 changed", self.applied(file("a", 'sensitive("x")')))
+        self.assertEqual(("", "x"), (self.actions(), self.text("a.txt")))

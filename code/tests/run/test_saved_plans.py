@@ -1,0 +1,44 @@
+"""A saved plan applies what it showed, whatever has changed since."""
+from __future__ import annotations
+
+import os
+import shutil
+
+from engine import Engine, call, file, output, thing
+from native import block
+
+
+class WhatWasShown(Engine):
+
+    def test_variables_modules_and_all_that_was_read_are_in_the_file(self):
+        inner = 'variable "v" {}\n' + thing("t", "input = 1") + block("data.local_file.d", 'filename = "m/in"') + output("o", """[
+            var.v, path.module, data.local_file.d.content, fileset("m", "i*"), try(file("later"), "none"),
+            templatefile("${path.module}/text", { t = terraform_data.t.output })]""")
+        self.root(block('variable "v"', "sensitive = true") + call("m", "v = var.v", source="link")
+                  + output("o", "module.m.o", "sensitive = true"), m=inner)
+        os.symlink("m", self.path("link"))
+        self.files({"terraform.tfvars": "v = [0.1]", "m/in": "read", "m/text": "t=${t}"})
+        self.done("plan", "-out=p")
+        shutil.rmtree(self.path("m"))
+        self.files({"terraform.tfvars": "v = 2", "later": "x", "main.tf": ""})
+        self.done("apply", "p")
+        self.assertEqual([[0.1], "m", "read", ["in"], "none", "t=1"], self.value("o"))
+
+    def test_another_value_on_the_command_line_is_refused(self):
+        self.root('variable "v" {}\n' + file("a", "var.v"))
+        self.done("plan", "-out=p", "-var=v=1")
+        self.stops("The saved plan has another value for var.v", "-var=v=2", "p")
+        self.done("apply", "-var=v=1", "p")
+
+    def test_a_plan_that_has_failed_is_not_applied(self):
+        self.root(thing("a") + block("data.local_file.d", 'filename = "in"'))
+        self.refused("plan", "-out=p")
+        self.files({"in": ""})
+        self.stops("could not read this data source", "p")
+
+    def test_a_file_that_the_apply_writes_is_read_anew_for_what_was_unknown(self):
+        self.files({"a.txt": "old"})
+        self.applied(file("a", '"new"') + file("b", 'local_file.a.id == "" ? "" : file("a.txt")'))
+        self.assertEqual("new", self.text("b.txt"))
+        self.root(file("a", '"newer"') + thing("b", 'input = file("a.txt")', "triggers_replace = local_file.a.id"))
+        self.stops("input is not what the plan showed")
