@@ -9742,8 +9742,8 @@ def impossible_moves(causes: Causes) -> Iterator[Located]:
         if source and is_sure and not gets_key and not is_downloaded(source.spot):
             yield block.spot, Finding(
                 "still-declared", "error", old, new,
-                Message(f"This block says that {old} has moved, but it is still declared, so no plan"
-                        " can be made"),
+                Message(f"This block says that {old} has moved, but it is still declared, so no"
+                        " plan can be made"),
                 f"Remove the block of {old}, or give it another name if it is meant"
                 " to be a new one. Remove the moved block only if nothing has moved.")
         deps.setdefault(old, set()).add(new)
@@ -10212,7 +10212,7 @@ def instance_document(instance: Instance, deposed: str = "") -> Document:
         **(instance.extra or {})}
 
 
-ResourceName = tuple[str, str, str, str]  # the module, mode, type and name, as a state file has them
+ResourceName = tuple[str, str, str, str]  # the module, mode, type and name in a state file
 
 
 def resource_name(address: str) -> ResourceName:
@@ -10283,7 +10283,8 @@ def null_for_unknown(value: Value) -> None:
 compact_json = json.JSONEncoder(  # serializes a value as one line of JSON
     ensure_ascii=False, check_circular=False, separators=(",", ":"), default=plain_number).encode
 json_without_fractions = json.JSONEncoder(  # the same, but a fraction raises TypeError
-    ensure_ascii=False, check_circular=False, separators=(",", ":"), default=null_for_unknown).encode
+    ensure_ascii=False, check_circular=False, separators=(",", ":"),
+    default=null_for_unknown).encode
 
 
 def exact_line(value: Value) -> str:
@@ -10375,8 +10376,8 @@ def new_id() -> str:
 #   ->  Resource("terraform_data.a", "terraform_data", {"input": 1}, ...)
 
 # minigraph cannot plan these arguments. Terraform 1.16 added "store" to terraform_data.
-UNPLANNED = ("provider", "provisioner", "connection", "store", "_")
-META_ARGUMENTS = ("count", "for_each", "depends_on", "lifecycle", *UNPLANNED, "//")
+UNPLANNED = ("provisioner", "connection", "store", "_")
+META_ARGUMENTS = ("count", "for_each", "depends_on", "provider", "lifecycle", *UNPLANNED, "//")
 LIFECYCLE_SETTINGS = (*LIFECYCLE_FLAGS, "ignore_changes", "replace_triggered_by")
 CONDITIONS = ("precondition", "postcondition")
 UNPLANNED_SETTINGS = ("destroy", "action_trigger")
@@ -10474,6 +10475,8 @@ def read_ignored(block: Block, settings: Body,
 # The advice to show for each feature that only terraform and tofu can plan.
 OUTSIDE = {
     "data": "The only data source that minigraph reads is local_file.",
+    "provider": "minigraph has only its own providers, and they take no settings.",
+    "encryption": "Use tofu for this stack, because minigraph cannot encrypt or decrypt a state.",
     "missing module": 'Its files are not here. Run "tofu get" or "terraform get" to fetch them.',
     "resource type": f"For learning, minigraph plans only {', '.join(SCHEMAS)}. For other types,"
                      ' run "terraform plan -out=plan.out", then "minigraph order -plan=plan.out".',
@@ -10537,7 +10540,7 @@ def outside(scope: Scope) -> Iterator[Outside]:
         kind = block.kind
         address = scope.prefix + (block.address or kind)
         is_other_data = kind == "data" and block.type not in DATA_SCHEMAS
-        sets_provider_up = kind == "provider" and block.body.keys() - {"//", "version"}
+        sets_provider_up = kind == "provider" and block.body.keys() - {"//", "version", "alias"}
         if kind == "resource" and block.type not in SCHEMAS:
             yield Outside("resource type", address, block.spot)
         elif is_other_data or sets_provider_up or kind in ("import", "ephemeral", "action"):
@@ -10548,8 +10551,9 @@ def outside(scope: Scope) -> Iterator[Outside]:
             stores = [("backend", labels)
                       for labels, _, _ in nested_blocks(block.body, "backend", 1)]
             stores += [(name, ()) for name in ("cloud", "encryption") if name in block.body]
-            yield from (Outside("backend", name, spot_inside(block, (name,)))
-                        for name, labels in stores if labels != ("local",))
+            for name in [name for name, labels in stores if labels != ("local",)]:
+                what = "backend" if name == "cloud" else name
+                yield Outside(what, name, spot_inside(block, (name,)))
         else:
             for path in unplanned_parts(block):
                 what = "a data source in a check" if kind == "check" else path[-1]
@@ -10566,6 +10570,9 @@ def unplanned_parts(block: Block) -> list[Path]:
     if block.kind in (*RESOURCES, "removed"):
         places += [(name,) for name in UNPLANNED if name in block.body]
     if block.kind in RESOURCES:
+        usual = block.type.removeprefix("data.").partition("_")[0]
+        if "provider" in block.body and provider_of(block).partition(".")[0] != usual:
+            places.append(("provider",))
         places += [(*path, name) for _, settings, path in nested_blocks(block.body, "lifecycle")
                    for name in settings if name in UNPLANNED_SETTINGS]
     return places
@@ -10935,7 +10942,8 @@ class EngineModule(ModuleInstance):
             if type(piece.sample if type(piece) is Unknown else piece) is not str:
                 return None
             pieces.append(piece)
-        return pieces[0] if len(pieces) == 1 and isinstance(part, Reference) else joined_text(pieces)
+        is_lone_reference = len(pieces) == 1 and isinstance(part, Reference)
+        return pieces[0] if is_lone_reference else joined_text(pieces)
 
     # 2. Unknown values
 
@@ -10973,7 +10981,8 @@ class EngineModule(ModuleInstance):
         except (InvalidValue, Uncomputable):
             if node.kind in ("tuple", "object"):
                 parts = [self.possible_result(part, bound) for part in node.parts]
-                return parts if node.kind == "tuple" else dict(zip(map(str, parts[::2]), parts[1::2]))
+                keys = map(str, parts[::2])
+                return parts if node.kind == "tuple" else dict(zip(keys, parts[1::2]))
             return STRING if node.kind == "template" else ANY
         finally:
             self.work.saw_secret = saw_secret
@@ -11054,9 +11063,10 @@ class EngineModule(ModuleInstance):
             try:
                 return compute()
             except MinigraphError as error:
-                return ConfigError(at_fault(error, self.address_of(block), block, path))
+                fault = error
             except (RecursionError, *CORNERS):
-                return ConfigError(at_fault(Uncomputable(name), self.address_of(block), block, path))
+                fault = Uncomputable(name)
+            return ConfigError(at_fault(fault, self.address_of(block), block, path))
         value = self.work.remembered(self, self.prefix + name, value_or_error)
         if isinstance(value, ConfigError):
             raise ConfigError(value.diagnostics)
@@ -11093,6 +11103,13 @@ class EngineModule(ModuleInstance):
             detail = f"It needs {value.origin.told}."
         raise ConfigError(Diagnostic(f"No value for {self.address_of(block)}", detail, spot))
 
+    def source_of(self, variable: Block) -> str:
+        """Return where a variable gets its value, such as "-var" or "main.tf:3"."""
+        if self.call and variable.name in self.call.body:
+            return self.config.line_of(spot_inside(self.call, (variable.name,)))
+        is_given = not self.call and variable.name in self.inputs.variables
+        return self.inputs.place(variable.name) if is_given else "its default"
+
     def instances_from(self, block: Block, path: Path, marked: Value) -> Value:
         """Return the instances that count, for_each or enabled gives, or raise an error."""
         name = path[-1]
@@ -11128,8 +11145,8 @@ class EngineModule(ModuleInstance):
                 message = self.argument(block, (*path, "error_message"), key, more)
             if not isinstance(message, str):
                 message = "Its message is not shown, because it is sensitive or not a known text."
-            if kind == "validation" and not self.parent and block.name in self.inputs.variables:
-                message = f"{message.strip()}\nThe value is from {self.inputs.place(block.name)}."
+            if kind == "validation":
+                message = f"{message.strip()}\nThe value is from {self.source_of(block)}."
             failures += self.error(block, (*path, "condition"), FAILED_CONDITIONS[kind],
                                    message.strip(), key).diagnostics
         if failures:
@@ -11369,11 +11386,11 @@ class Needs(NamedTuple):
     deaf: AbstractSet[str] = frozenset()
 
 
-def single_instances(scope: Scope, block: Block) -> Deps:
-    """Return the instances that a block refers to by key: {"aws_x.y": {"aws_x.y[0]"}}."""
+def single_instances(needed: Iterable[Needed]) -> Deps:
+    """Return the instances that a node refers to by key: {"aws_x.y": {"aws_x.y[0]"}}."""
     single: Deps = {}
     whole = set()
-    for target, use in needs_of(scope, block):
+    for target, use in needed:
         if use and use.reference.indexed and use.reference.steps[0] != "*":
             single.setdefault(target, set()).add(target + key_text(use.reference.steps[0]))
         else:
@@ -11385,7 +11402,11 @@ def add_single_instances(deps: Deps, scope: Scope) -> None:
     """Let each block of a module that refers only to aws_x.y[0] need a node of that name."""
     for block in scope.config.blocks.values():
         node = scope.prefix + block.address
-        single = single_instances(scope, block) if node in deps else {}  # skip check blocks
+        needed = needs_of(scope, block)
+        if node + CALL in deps:
+            node += CALL
+            needed = call_settings(scope, block)
+        single = single_instances(needed) if node in deps else {}  # skip check blocks
         for target, instances in single.items():
             deps[node] = deps[node] - {target} | instances
             deps.update((instance, {target}) for instance in instances)
@@ -11572,8 +11593,8 @@ class Plan:
             module.work.steps = self.budget
             found += [(module, key) for key in module.instances(block)]
             if len(found) > MAX_INSTANCES:
-                raise module.error(block, (), "Too many instances", f"The limit is {MAX_INSTANCES:,}"
-                                   " for a block, in all instances of its module together.")
+                raise module.error(block, (), "Too many instances", "The limit for a block is"
+                                   f" {MAX_INSTANCES:,}, in all instances of its module together.")
         return found
 
     def settle(self, node: str) -> None:
@@ -11632,8 +11653,9 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
         unseen = (plan.partial or not evaluates or options.mode == "refresh-only"
                   or any(resource.triggers for resource in stack.resources.values()))
         plan.warnings += validated(stack.config, plan.deps, causes, values=unseen)
-    plan.configured = resource_graph(plan.deps)
     move_objects(plan, causes)
+    add_deleted_blocks(plan.deps, [*plan.prior.objects, *plan.prior.deposed])
+    plan.configured = resource_graph(plan.deps)
     plan.kept = kept_nodes(plan)
     plan.create_before_destroy = effective_cbd(stack, plan.configured, plan.kept)
     failed = refresh(plan, read) if options.refresh else set()
@@ -11645,6 +11667,8 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     plan.warnings += plan_warnings(plan)
     if options.mode == "destroy":
         plan_destroy(plan)
+    listed = {change.address for change in plan.changes}  # a data source that was read is not
+    plan.moves = {new: old for new, old in plan.moves.items() if new in listed or not is_data(new)}
     if not plan.partial:
         plan.outputs += [
             OutputChange(name, "delete", output.value, None, output.sensitive)
@@ -11665,11 +11689,19 @@ def move_objects(plan: Plan, causes: Causes) -> None:
     names = [*{**state.objects, **state.deposed}]
     has_keys = "[" in "".join(names) or any(each.is_repeated for each in plan.stack.blocks.values())
     if names and (has_keys or moves_in(config)):
-        ends = destinations(config, [*map(read_address, names)], ("resource", "module"))
+        ends = destinations(config, [*map(read_address, names)], ("resource", "data", "module"))
         renamed = {str(old): str(new) for old, new in ends.items() if old != new}
-        plan.moves = {new: old for old, new in renamed.items() if not is_data(new)}
+        plan.moves = {new: old for old, new in renamed.items()}
         plan.after_moves = state.renamed(renamed)
         plan.prior = plan.after_moves.copy()
+
+
+def add_deleted_blocks(deps: Deps, objects: Iterable[str]) -> None:
+    """Add a node for each block that only the state has. What waits for its module waits for it."""
+    for node in {*map(without_keys, objects)} - deps.keys():
+        deps[node] = set()
+        for call in deps.keys() & module_paths(node):
+            deps[call].add(node)
 
 
 def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
@@ -11681,8 +11713,9 @@ def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
         old, new = move.old, move.new
         is_address = all(OBJECT_ADDRESS.fullmatch(str(side)) for side in (old, new))
         if not is_address or old.kind != new.kind:
-            yield Diagnostic("Invalid moved block", '"from" and "to" have to name two modules, or two'
-                             " resources of one type, with keys that are written out.", block.spot)
+            yield Diagnostic("Invalid moved block", '"from" and "to" have to name two modules, or'
+                             " two resources of one type, with keys that are written out.",
+                             block.spot)
         for end in (("from", move.home, old), ("to", move.home, new)):
             rival = first.setdefault((*end, move.is_whole), move)
             if rival != move:
@@ -11708,8 +11741,8 @@ def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
     for address, slot in plan.slots.items() if moves else ():
         new = moved_address(read_address(address), moves)
         if new != read_address(address):
-            yield Diagnostic("Moved object still exists", f"A moved block says that {address} is now"
-                             f" {new}, but it is still declared. Remove the one or the other.",
+            yield Diagnostic("Moved object still exists", f"A moved block says that {address} is"
+                             f" now {new}, but it is still declared. Remove the one or the other.",
                              slot.resource.block.spot)
             break
     targets = plan.options.targets
@@ -11755,7 +11788,8 @@ def unmatched_options(plan: Plan) -> Iterator[Diagnostic]:
             else:
                 continue
             problem = Diagnostic(f"-{option}={address} matches nothing", detail)
-            blocks = [node for node in plan.stack.resources if is_part(node, [without_keys(address)])]
+            blocks = [node for node in plan.stack.resources
+                      if is_part(node, [without_keys(address)])]
             if blocks and (plan.errors or plan.kept.isdisjoint(blocks)):
                 continue  # the plan has not listed their instances
             if option == "exclude":
@@ -11823,9 +11857,9 @@ def kept_nodes(plan: Plan) -> set[str]:
     """
     deps = plan.deps
     options = plan.options
-    resources = {*plan.stack.resources, *map(without_keys, [*plan.prior.objects, *plan.prior.deposed])}
     if not plan.partial:
-        return resources.union(deps)
+        return set(deps)
+    resources = set(plan.configured)
     blocks = [*map(without_keys, options.excludes or options.targets)]
     kept = {node for node in resources if is_part(node, blocks)}
     needed_by = invert(deps)
@@ -11861,8 +11895,6 @@ def plan_nodes(plan: Plan, failed: set[str], read: Read) -> None:
     The objects of a block that fails or is skipped stay as they are.
     """
     stored = grouped({**plan.prior.objects, **plan.prior.deposed}, without_keys)
-    for node in sorted(stored.keys() - plan.deps.keys() - failed):
-        plan_leftovers(plan, stored[node])
     for node in topological_order(plan.deps):
         if node not in plan.kept:
             continue
@@ -11872,13 +11904,14 @@ def plan_nodes(plan: Plan, failed: set[str], read: Read) -> None:
         try:
             if node in plan.stack.resources:
                 plan_block(plan, node, read)
-                plan_leftovers(plan, stored.get(node, []))
             elif node.startswith("output."):
                 output = plan_output(plan, node[len("output."):])
                 if is_known(output.after) or plan.mode != "refresh-only":
                     plan.outputs.append(output)
             else:
                 plan.settle(node)
+            if node in stored:
+                plan_leftovers(plan, stored[node])
         except MinigraphError as error:
             failed.add(node)
             if plan.mode != "refresh-only" or node.startswith("var."):
@@ -11934,9 +11967,9 @@ def plan_object(plan: Plan, slot: Slot, cbd: bool) -> None:
     address = resource.address
     prior = plan.prior.objects.get(address)
     replaces = plan.options.replaces
-    change = plan_resource(
-        module, resource, prior, cbd, requested=bool(replaces) and is_singled_out(address, replaces),
-        triggered=is_triggered(slot, prior is None), bound=slot.bound)
+    requested = bool(replaces) and is_singled_out(address, replaces)
+    change = plan_resource(module, resource, prior, cbd, requested,
+                           triggered=is_triggered(slot, prior is None), bound=slot.bound)
     slot.fill(change.after or {}, change.after_sensitive)
     module.changes[resource.block.address, key] = change
     if change.verb in ("update", "replace"):
@@ -11986,13 +12019,13 @@ def plan_read(plan: Plan, slot: Slot, waits: set[str], read: Read) -> None:
             plan.add(Change(address, resource.type, "read", "", None, attributes,
                             action_reason=f"read_because_{reason}", after_sensitive=sensitive))
     else:
-        asked = Instance(resource.type, attributes, sensitive=sensitive,
-                         provider=old.provider if old else provider_address(resource.type, plan.host))
+        provider = old.provider if old else provider_address(resource.type, plan.host)
+        asked = Instance(resource.type, attributes, sensitive=sensitive, provider=provider)
         attributes = read(address, "", asked) or {}
         is_as_stored = old and (old.attributes, old.sensitive) == (attributes, sensitive)
-        plan.prior.put(old if old and is_as_stored else asked._replace(attributes=attributes), address)
+        plan.prior.put(old if old and is_as_stored else asked._replace(attributes=attributes),
+                       address)
         plan.reads[address] = attributes
-    plan.uses_configured.add(address)
     slot.fill(attributes, sensitive)
 
 
@@ -12135,7 +12168,7 @@ def plan_destroy(plan: Plan) -> None:
     if plan.partial:
         needs = recorded_needs(plan, chosen)
         excludes = plan.options.excludes
-        named = {address for address in chosen if is_part(address, excludes or plan.options.targets)}
+        named = {each for each in chosen if is_part(each, excludes or plan.options.targets)}
         named |= reachable(needs if excludes else invert(needs), *named)
         chosen = chosen - named if excludes else chosen & named
     for address in filter(is_data, chosen):
@@ -12388,6 +12421,23 @@ def steps_of(changes: Iterable[Change]) -> list[Step]:
     return steps
 
 
+def without_idle_values(deps: Deps) -> Deps:
+    """Return a graph in which a module is done when its resources and its own outputs are.
+
+    The real tools prune a value that nothing uses, so an unused variable makes no step wait.
+    """
+    calls: Deps = {}
+    for node in deps:
+        around = [*module_paths(node)] if node.startswith("module.") else []
+        if node.endswith(CALL):
+            around.append(node.removesuffix(CALL))
+        for call in deps.keys() & around:
+            needs = calls.setdefault(call, set())
+            if node.endswith(CALL) or is_resource(node) or node.startswith(f"{call}.output."):
+                needs.add(node)
+    return {**deps, **calls}
+
+
 def ordered_steps(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
     """Return the order in which minigraph runs steps, given the dependencies between blocks."""
     if any("[" in step.address for step in steps):  # otherwise each block is one object
@@ -12400,7 +12450,7 @@ def plan_steps(plan: Plan) -> StepGraph:
     """Return the steps of a plan with their order. The first call stores them in ``plan.steps``."""
     if not plan.steps:
         steps = steps_of(plan.changed())
-        deps = dict(plan.deps)
+        deps = without_idle_values(plan.deps)
         has_keys = any("[" in step.address for step in steps)
         for scope in scopes_in(plan.stack.config) if has_keys else ():
             add_single_instances(deps, scope)
@@ -13350,6 +13400,20 @@ class Apply:
         self.broken: OSError | None = None  # why the journal or the state could not be written
 
     @cached_property
+    def creating_first(self) -> set[str]:
+        """The steps whose objects get create_before_destroy in the state.
+
+        In OpenTofu, a new or updated object inherits that only from another step of the same run.
+        """
+        steps = self.graph.steps
+        asking = {name for name, step in steps.items() if not step.destroys and (
+            self.plan.slots[name].resource.create_before_destroy
+            or step.change.verb == "replace" and step.change.create_before_destroy)}
+        destroys = {name for name, step in steps.items() if step.destroys}
+        return asking | reachable(self.graph.deps, *asking,
+                                  through=lambda node: node not in destroys)
+
+    @cached_property
     def needed_by(self) -> Deps:
         """What waits for each step, for the status line."""
         return invert(self.graph.deps)
@@ -13468,7 +13532,7 @@ class Apply:
         return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
 
     def final_change(self, step: Step, prior: Instance | None) -> Change:
-        """Plan an object again, now that all it needs is there. What the plan showed has to hold."""
+        """Plan an object again, now that all it needs is there. What the plan showed must hold."""
         shown = step.change
         arguments = schema_of(shown.type).arguments
         if all(is_known(shown.after[name]) for name in arguments):
@@ -13478,7 +13542,8 @@ class Apply:
         after = change.after or {}
         for name in arguments:
             for unknown in unknowns_in(after[name]):
-                raise MinigraphError(f"{name} is still not known", f"It needs {unknown.origin.told}.")
+                raise MinigraphError(f"{name} is still not known",
+                                     f"It needs {unknown.origin.told}.")
             if is_known(shown.after[name]) and plain(shown.after[name]) != plain(after[name]):
                 raise MinigraphError(f"{name} is not what the plan showed", "It comes from a file"
                                      " that this apply has written. Plan and apply again.")
@@ -13505,8 +13570,9 @@ class Apply:
             slot.check("postcondition")
             return None
         instance = Instance(
-            change.type, change.after or {}, dependencies=() if verb == "read" else self.needs[node],
-            create_before_destroy=verb != "read" and node in self.cbd,
+            change.type, change.after or {},
+            dependencies=() if verb == "read" else self.needs[node],
+            create_before_destroy=verb != "read" and address in self.creating_first,
             sensitive=change.after_sensitive, extra=prior.extra if prior else None,
             provider=old.provider if old else provider_address(change.type, self.plan.host))
         entry = Entry("start", step.name, address, verb)
@@ -13594,7 +13660,7 @@ class Apply:
         state = self.state
         if plan.mode == "destroy" and not plan.partial:
             state.outputs.clear()
-        rest = plan.kept.intersection(plan.deps).difference(self.settled, self.graph.steps)
+        rest = plan.kept.difference(self.settled, self.graph.steps)
         for node in topological_order(within(plan.deps, rest)) if plan.mode == "normal" else ():
             try:
                 self.settle_locals(node)  # no step has needed it, but it may have an error
@@ -15036,7 +15102,9 @@ def needs_in_real_plan(plan: RealPlan, steps: Sequence[Step], configured: Deps) 
               else behind(read_address(address).block)
               for address in dict.fromkeys(step.address for step in steps)}
     needs = needs_of_objects(listed, Needs("recorded", listed, {}))
-    return needs if plan.source.has_state else needs._replace(onward={**needs.onward, **needs.first})
+    if plan.source.has_state:
+        return needs
+    return needs._replace(onward={**needs.onward, **needs.first})
 
 
 def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
@@ -31344,12 +31412,13 @@ def object_form(address: str, raw: Document, provider: str) -> Document:
 def plan_document(plan: Plan) -> Document:
     """Return a plan in the format of "terraform show -json", without its rarely used keys."""
     host = plan.host
+    moves = {} if plan.mode == "destroy" else plan.moves  # the real tools do not list those
     return {
         "format_version": "1.2", "terraform_version": TERRAFORM_VERSION,
         "planned_values": planned_values(plan, host),
         **present(
             resource_drift=[change_form(change, host) for change in plan.drift],
-            resource_changes=[change_form(change, host, plan.moves.get(change.address, ""))
+            resource_changes=[change_form(change, host, moves.get(change.address, ""))
                               for change in plan.changes if plan.mode != "refresh-only"],
             variables=variable_forms(plan),
             output_changes={change.name: output_change_form(change) for change in plan.outputs},
@@ -35052,7 +35121,8 @@ def saved_configuration(config: Config) -> Document:
     places = {module_key(scope): scope.config.directory for scope in scopes_in(config)}
     files = grouped(config.sources, os.path.dirname)
     return {
-        "modules": {key: {os.path.basename(name): config.sources[name] for name in files.get(place, ())}
+        "modules": {key: {os.path.basename(name): config.sources[name]
+                          for name in files.get(place, ())}
                     for key, place in places.items()},
         "directories": places,
         "variables": {name: [write_attribute(given.value, "dynamic"), given.is_text]

@@ -66,6 +66,20 @@ class Order(Engine):
         self.root(call("m") + call("n", "depends_on = [module.m]"), m=PAIR)
         self.assertIn("module.n.a>module.m.b", self.waits())
 
+    def test_a_call_waits_for_the_instance_that_it_names_and_an_unused_variable_for_nothing(self):
+        self.root(thing("a", "count = 2") + call("m", "depends_on = [terraform_data.a[1]]", "v = terraform_data.a[0].id")
+                  + thing("z", "depends_on = [module.m]"), m='variable "v" {}\n' + thing("b"))
+        self.assertEqual("module.m.b>a[1], z>module.m.b", self.waits())
+
+    def test_a_new_object_inherits_create_before_destroy_only_from_a_step_that_waits_for_it(self):
+        self.applied(thing("a", "count = 2")
+                     + thing("b", "input = terraform_data.a[1].id", block("lifecycle", "create_before_destroy = true")))
+        self.assertEqual([None, True], [each.get("create_before_destroy") for each in self.state()["resources"][0]["instances"]])
+
+    def test_an_alias_of_a_provider_changes_nothing(self):
+        self.applied(block('provider "local"', 'alias = "b"') + file("a", '"x"', "provider = local.b"))
+        self.assertEqual("x", self.text("a.txt"))
+
     def test_two_modules_may_feed_each_other(self):
         inner = ('variable "v" {}\n' + thing("a", "input = path.module") + thing("b", "input = var.v")
                  + output("a", "terraform_data.a.output") + output("b", "terraform_data.b.output"))
@@ -85,6 +99,12 @@ class DataSources(Engine):
         self.assertEqual((before, "data.local_file.d t[0]"), (self.text(), self.held()))
         self.assertIn("1 destroyed", self.done("destroy"))
         self.assertEqual(("", "1"), (self.held(), self.text("a.txt")))
+
+    def test_a_block_that_leaves_a_module_is_a_change_of_that_module(self):
+        text = call("m") + block("data.local_file.d", 'filename = "main.tf"', "depends_on = [module.m]")
+        self.applied(text, m=thing("a"))
+        self.root(text, m="")
+        self.assertEqual("read data.local_file.d, delete module.m.a", self.actions())
 
     def test_it_waits_for_a_change_of_what_it_names_but_not_through_a_local(self):
         self.files({"a.txt": "old"})

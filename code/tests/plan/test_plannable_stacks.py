@@ -105,7 +105,7 @@ resource "local_file" "kept" {
 
     def test_a_resource_outside_of_the_subset(self) -> None:
         for change, names, advice in (
-                ("provider = local.other", "provider (local_file.kept)", ""),
+                ("provider = other", "provider (local_file.kept)", ""),
                 ("provisioner \"local-exec\" {\n  command = 1\n}", "provisioner (local_file.kept)", "")):
             with self.subTest(change):
                 write(self.directory, "more.tf",

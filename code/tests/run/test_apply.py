@@ -424,15 +424,15 @@ class Values(InDirectory):
         self.assertEqual([True, True], [item.create_before_destroy for item in self.state().objects.values()])
 
 
-    def test_the_flag_of_a_target_is_recorded_though_who_passes_it_on_is_left_out(self) -> None:
-        """As terraform 1.11.4 does it; the order of a replacement goes by what takes part."""
+    def test_the_flag_of_a_target_is_not_recorded_if_who_passes_it_on_is_left_out(self) -> None:
+        """As OpenTofu 1.11.5 does it; the order of a replacement also goes by what takes part."""
         stack = data(a={"triggers_replace": 1}, b={"input": "${terraform_data.a.id}", "lifecycle": FIRST})
         self.apply(stack, "-target=terraform_data.a")
-        self.assertTrue(self.state().objects["terraform_data.a"].create_before_destroy)
+        self.assertFalse(self.state().objects["terraform_data.a"].create_before_destroy)
         stack["resource"]["terraform_data"]["a"] = {"triggers_replace": 2}
         ended = self.apply(stack, "-target=terraform_data.a")
         self.assertEqual("terraform_data.a: Destroying... [id=ID]", ended.log[0])
-        self.assertTrue(self.state().objects["terraform_data.a"].create_before_destroy)
+        self.assertFalse(self.state().objects["terraform_data.a"].create_before_destroy)
 
 
 class FilesLeftBehind(InDirectory):
