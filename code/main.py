@@ -253,6 +253,12 @@ class LazyPattern:
 lazy_pattern = cast("Callable[..., re.Pattern[str]]", LazyPattern)
 
 
+@cached_for_one_command  # many stacks call the same module
+def has_match(pattern: re.Pattern[str], text: str) -> bool:
+    """Return whether a pattern is found in a text."""
+    return bool(pattern.search(text))
+
+
 def module_of(address: str) -> tuple[str, str]:
     """Split off the module path: module.net.aws_vpc.main gives ("module.net", "aws_vpc.main")."""
     if not address.startswith("module."):
@@ -3620,7 +3626,7 @@ def identity_of(value: Value) -> Value:
 def whole_value(value: Value) -> int:
     """Return a known value as an integer, or raise InvalidValue."""
     number = convert(value, NUMERIC)
-    require(isinstance(number, int), "a whole number")
+    require(isinstance(number, int) or number == 0, "a whole number")
     return int(number)
 
 
@@ -3863,10 +3869,10 @@ def calculated(sign: str, left: Value, right: Value) -> Value:
         return in_doubt(result) if sign == "*" and 0 in (left, right) else result
     if sign in COMPARISONS:
         return COMPARISONS[sign](left, right)
-    is_infinite = sign in ("/", "%") and right == 0
-    is_negative_zero = sign in ("*", "/") and 0 in (left, right) and min(left, right) < 0
-    if is_infinite or is_negative_zero:
+    if sign in ("/", "%") and right == 0:
         raise NotComputed
+    if sign in ("*", "/") and 0 in (left, right):  # the real tools have a negative zero
+        return Decimal("-0") if Decimal(left).is_signed() != Decimal(right).is_signed() else 0
     if sign != "/" and all(0 <= side < 2 ** 52 and side % 1 == 0 for side in (left, right)):
         return ARITHMETIC[sign](int(left), int(right))  # the usual case needs no rounding
     bits = NUMBER_BITS if sign == "*" else max(bits_of(left), bits_of(right))
@@ -3881,14 +3887,25 @@ def calculated(sign: str, left: Value, right: Value) -> Value:
 # formatted("%s-%02d", "web", 7)  ->  "web-07";  decode_json('{"a": [1]}')  ->  {"a": [1]}
 
 
-def single_letters(text: str) -> str:
-    """Return a text if each of its characters is one letter, as the real tools count letters."""
+def letters_of(text: str) -> Sequence[str]:
+    """Split a text as the real tools count it: an accent or a skin tone belongs to its letter.
+
+    These are the common rules for grapheme clusters of Unicode's annex 29.
+    """
     from unicodedata import category
-    if "\r\n" in text or not text.isascii() and any(
-            category(sign) in ("Mn", "Mc", "Me", "Cf", "Sk") or "\u0d00" <= sign <= "\u11ff"
-            or "\U0001f1e6" <= sign <= "\U0001f1ff" for sign in text):
-        raise NotComputed
-    return text
+    if text.isascii() and "\r\n" not in text:
+        return text
+    letters = [""]
+    for sign in re.findall("(?s)\r\n|[\U0001f1e6-\U0001f1ff]{2}|.", text):  # a pair is a flag
+        kind = category(sign[0])
+        if kind in ("Mc", "Cf") or "\u0d00" <= sign <= "\u11ff":
+            raise NotComputed
+        is_mark = kind in ("Mn", "Me") or "\U0001f3fb" <= sign <= "\U0001f3ff"
+        if is_mark and letters[-1].isprintable():
+            letters[-1] += sign
+        else:
+            letters.append(sign)
+    return [*filter(None, letters)]
 
 
 def formatted(pattern: str, *values: Value) -> Value:
@@ -3941,24 +3958,25 @@ def formatted_value(value: Value, flags: str, width: int, precision: str, verb: 
         digits = number_in_style(number, precision, verb) if verb in "feg" else (
             format(abs(whole_value(number)), f"{precision}{verb}"))
         plus = "+" if "+" in flags else ""
-        text = ("-" if number < 0 else plus) + digits
+        is_negative = Decimal(number).is_signed() if verb in "feg" else number < 0
+        text = ("-" if is_negative else plus) + digits
         if "0" in flags and "-" not in flags:
             text = text.zfill(width)
-    elif flags.strip("-#") or verb == "t" and width or precision and verb not in "sq":
+    elif flags.strip("-#0") or verb == "t" and width or precision and verb not in "sq":
         raise NotComputed
     elif verb == "v" and ("#" in flags or type_of(value) not in ("string", "number")):
         text = encode_json(value)
     elif verb == "v":
         text = value if isinstance(value, str) else (
-            ("-" if value < 0 else "") + number_in_style(value, "", "g"))
+            ("-" if Decimal(value).is_signed() else "") + number_in_style(value, "", "g"))
     else:
         text = convert(convert(value, BOOL) if verb == "t" else value, STRING)
         if precision:
-            text = single_letters(text)[:int(precision[1:]) or None]
+            text = "".join(letters_of(text)[:int(precision[1:]) or None])
         text = encode_json(text) if verb == "q" else text
-    if width:
-        single_letters(text)
-    return text.ljust(width) if "-" in flags else text.rjust(width)
+    filler = "0" if "0" in flags and verb in "sqv" else " "
+    padding = filler * (width and width - len(letters_of(text)))
+    return text + padding if "-" in flags else padding + text
 
 
 def formatted_list(pattern: str, *values: Value) -> Value:
@@ -3992,6 +4010,7 @@ def pattern_matches(pattern: str, text: str, most_ways: float) -> "list[re.Match
     pieces = re.findall(PATTERN_PIECE, pattern)
     outline = "".join(piece[0] for piece in pieces)  # without the content of classes and escapes
     flags = "".join(piece for piece in pieces if piece.startswith("(?") and "<" not in piece)
+    require(not re.search(r"\(\?<?[=!]", outline), "a pattern that looks neither ahead nor back")
     repeats = sum(map(outline.count, "*+{"))
     ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
     ways <<= outline.count(")") if "|" in outline else 0
@@ -4485,7 +4504,7 @@ def length_of(value: Value) -> Value:
     """Return the result of length(). The type of a tuple or an object settles it."""
     if not isinstance(value, Unknown):
         require(isinstance(value, (str, list, dict)), "a collection or a string")
-        return len(single_letters(value) if isinstance(value, str) else value)
+        return len(letters_of(value) if isinstance(value, str) else value)
     if type(value.sample) in (list, dict, ObjectType):
         return len(value.sample)
     return unknown_from("length", [value], NUMERIC)
@@ -4729,12 +4748,13 @@ def substring(text: str, offset: int, length: int) -> str:
     """Return the result of substr()."""
     if offset < 0 and length == 0:
         raise NotComputed
-    return single_letters(text)[offset:][:length if length >= 0 else None]
+    return "".join(letters_of(text)[offset:][:length if length >= 0 else None])
 
 
 def in_case(change: Callable[[str], str], text: str) -> str:
     """Change the case of a text letter by letter, as Go does."""
-    found = change(text) if text.isascii() else "".join(map(change, text))
+    found = change(text) if text.isascii() else "".join(
+        letter if letter == "ß" else change(letter) for letter in text)
     if len(found) != len(text):
         raise NotComputed
     return found
@@ -4903,7 +4923,7 @@ FUNCTIONS = functions_from({
     **{f"{name}(nullable) -> value, nothing": partial(convert, kind=kind)
        for name, kind in CASTS.items()},
     **{f"{name}(string) -> string": partial(encoded_bytes, name) for name in CHECKSUMS},
-    "abs(number) -> number": lambda n: n if n >= 0 else calculated("-", 0, n),
+    "abs(number) -> number": lambda n: n if n > 0 else calculated("-", 0, n),
     "alltrue(bools) -> bool": lambda items: all(map(unmarked, items)),
     "anytrue(bools) -> bool": lambda items: any(map(unmarked, items)),
     "base64decode(string) -> string": decoded_base64,
@@ -4976,7 +4996,7 @@ FUNCTIONS = functions_from({
     "split(string string) -> strings": split_text,
     "startswith(string string) -> bool": str.startswith,
     "strcontains(string string) -> bool": operator.contains,
-    "strrev(string) -> string": lambda text: single_letters(text)[::-1],
+    "strrev(string) -> string": lambda text: "".join(letters_of(text)[::-1]),
     "substr(string whole whole) -> string": substring,
     "sum(list) -> number":
         lambda items: reduce(partial(calculated, "+"), map(unmarked, items or [None]), 0),
@@ -10477,7 +10497,9 @@ OUTSIDE = {
     "data": "The only data source that minigraph reads is local_file.",
     "provider": "minigraph has only its own providers, and they take no settings.",
     "encryption": "Use tofu for this stack, because minigraph cannot encrypt or decrypt a state.",
-    "missing module": 'Its files are not here. Run "tofu get" or "terraform get" to fetch them.',
+    "function": "minigraph cannot compute it, so use tofu or terraform for this stack.",
+    "missing module": 'The files of this source and version are not here. Run "tofu get" or'
+                      ' "terraform get" to fetch them.',
     "resource type": f"For learning, minigraph plans only {', '.join(SCHEMAS)}. For other types,"
                      ' run "terraform plan -out=plan.out", then "minigraph order -plan=plan.out".',
     "backend": "Remove the block: minigraph keeps the state in the file terraform.tfstate.",
@@ -10555,9 +10577,22 @@ def outside(scope: Scope) -> Iterator[Outside]:
                 what = "backend" if name == "cloud" else name
                 yield Outside(what, name, spot_inside(block, (name,)))
         else:
+            for name in lacking_functions(config, block):
+                yield Outside("function", f"{name} in {address}", block.spot._replace(near=name))
             for path in unplanned_parts(block):
                 what = "a data source in a check" if kind == "check" else path[-1]
                 yield Outside(what, address, spot_inside(block, path))
+
+
+LACKING_FUNCTION = lazy_pattern(r"base64gzip|bcrypt|rsadecrypt|convert|assume\w+|provider::.+")
+
+
+def lacking_functions(config: Config, block: Block) -> list[str]:
+    """Return the functions in a block that the engine lacks. A plan may never come to them."""
+    if not has_match(LACKING_FUNCTION, config.own_text):
+        return []
+    return [node.value for node in nodes_in(tree_of(block.body))
+            if node.kind == "call" and LACKING_FUNCTION.fullmatch(node.value)]
 
 
 def unplanned_parts(block: Block) -> list[Path]:
@@ -10779,7 +10814,6 @@ class PlanFiles(Files):
     def content(self, name: str) -> bytes:
         """Return a file's content, or raise UnreadableFile."""
         try:
-            check_size(os.path.getsize(self.path(name)))
             return read_bytes(self.path(name))
         except FileNotFoundError:
             raise UnreadableFile("is not there") from None
@@ -11223,6 +11257,11 @@ class OutputChange(NamedTuple):
     sensitive_after: bool = False
 
 
+def changes_only_marks(change: Change) -> bool:
+    """Return whether an update changes nothing but which values are sensitive."""
+    return change.verb == "update" and same(change.before, change.after)
+
+
 def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
     """Return the names of the attributes to hide, with those that hold a copy of a hidden one."""
     names = {str(path[0]) for path in paths}
@@ -11267,6 +11306,15 @@ def without_ignored(resource: Resource, args: Attributes, prior: Instance) -> At
     return args
 
 
+def marks_after_update(resource: Resource, written: Sequence[Path],
+                       prior: Sequence[Path]) -> Sequence[Path]:
+    """Return the sensitive paths of an object that stays. What is ignored keeps its old mark."""
+    if not resource.ignored:
+        return written
+    return [*(path for path in written if not is_under(path, resource.ignored)),
+            *(path for path in prior if is_under(path, resource.ignored))]
+
+
 def with_prior(value: Value, prior: Value, path: Path) -> Value:
     """Return ``value`` with the part at ``path`` reset to what it was in ``prior``.
 
@@ -11306,8 +11354,8 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | No
     ``bound`` has count.index and each.key, if the object is one of several instances.
     """
     written, paths = evaluate_arguments(evaluator, resource, bound)
-    hidden = hidden_paths(resource.type, paths)
     was_hidden = hidden_paths(resource.type, prior.sensitive) if prior else ()
+    hidden = hidden_paths(resource.type, marks_after_update(resource, paths, was_hidden))
     args = without_ignored(resource, written, prior) if prior else written
     before = prior.attributes if prior else {}
     changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
@@ -11336,6 +11384,7 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | No
         verb = "update" if changed or hidden != was_hidden else "noop"
     if verb in ("create", "replace"):  # ignore_changes does not apply to a new object
         after = with_unknown_computed(resource.type, written)
+        hidden = hidden_paths(resource.type, paths)
     else:
         after = with_unknown_computed(resource.type, args, before) if changed else dict(before)
     return Change(
@@ -11818,6 +11867,11 @@ def plan_warnings(plan: Plan) -> list[Diagnostic]:
         if given.file and f"var.{name}" not in config.blocks:
             found.append(Diagnostic(f'There is no variable "{name}"', f"{config.inputs.place(name)}"
                                     " sets it, but the root module does not declare it."))
+    for name, settings in removed_blocks(config).items():
+        if "destroy" not in settings:
+            found.append(Diagnostic(
+                f"The removed block of {name} does not say what to do", "minigraph and tofu forget"
+                " its objects, but terraform destroys them. Add lifecycle { destroy = false }."))
     moves = indexed_moves(config)
     for change in plan.changes if moves else ():
         new = str(moved_address(read_address(change.address), moves))
@@ -11914,8 +11968,7 @@ def plan_nodes(plan: Plan, failed: set[str], read: Read) -> None:
                 plan_leftovers(plan, stored[node])
         except MinigraphError as error:
             failed.add(node)
-            if plan.mode != "refresh-only" or node.startswith("var."):
-                plan.errors += error.diagnostics
+            plan.errors += error.diagnostics
 
 
 def plan_block(plan: Plan, node: str, read: Read) -> None:
@@ -13165,6 +13218,13 @@ def was_ours_in_1_7_0(entry: Document) -> bool:
     return is_plain and is_of_our_types(entry)
 
 
+def drop_updates_of_marks(plan: Plan) -> None:
+    """Make an older plan what it was. Up to 1.7.0, another sensitive mark was no change."""
+    plan.changes = [change._replace(verb="noop") if changes_only_marks(change) else change
+                    for change in plan.changes]
+    plan.steps = None
+
+
 # --- recovery -------------------------------------------------------------------------
 # If a run is killed, its state is rebuilt from the journal and from the files it was writing.
 
@@ -13360,6 +13420,18 @@ class Task(NamedTuple):
     told: int = 0  # the elapsed seconds last reported, as in "Still creating... [10s elapsed]"
 
 
+def is_as_shown(shown: Value, final: Value) -> bool:
+    """Return whether a value agrees with each part of it that was known in the plan."""
+    if isinstance(shown, Unknown):
+        return True
+    if isinstance(shown, dict) and isinstance(final, dict):
+        return shown.keys() == final.keys() and all(map(is_as_shown, shown.values(),
+                                                        map(final.get, shown)))
+    if isinstance(shown, list) and isinstance(final, list):
+        return len(shown) == len(final) and all(map(is_as_shown, shown, final))
+    return bool(plain(shown) == plain(final))
+
+
 def updated(provider: Provider, prior: Instance, planned: Instance, runtime: Runtime) -> Attributes:
     """Call ``provider.update``, also supporting its old signature (prior, planned, runtime)."""
     update: Callable[..., Attributes] = provider.update
@@ -13368,6 +13440,7 @@ def updated(provider: Provider, prior: Instance, planned: Instance, runtime: Run
     return update(planned.attributes, runtime)
 
 
+WRITTEN_SINCE = "It may come from a file that this apply has written. Plan and apply again."
 OWNERS_ADDED = {"create": 1, "delete": -1}  # what a step does to the number of owners of a file
 
 
@@ -13538,15 +13611,16 @@ class Apply:
         if all(is_known(shown.after[name]) for name in arguments):
             return cast(Change, shown)
         slot = self.plan.slots[step.address]
+        if slot.key not in slot.module.instances(slot.resource.block):
+            raise MinigraphError("for_each is not what the plan showed", WRITTEN_SINCE)
         change = plan_resource(slot.module, slot.resource, prior, bound=slot.bound)
         after = change.after or {}
         for name in arguments:
             for unknown in unknowns_in(after[name]):
                 raise MinigraphError(f"{name} is still not known",
                                      f"It needs {unknown.origin.told}.")
-            if is_known(shown.after[name]) and plain(shown.after[name]) != plain(after[name]):
-                raise MinigraphError(f"{name} is not what the plan showed", "It comes from a file"
-                                     " that this apply has written. Plan and apply again.")
+            if not is_as_shown(shown.after[name], after[name]):
+                raise MinigraphError(f"{name} is not what the plan showed", WRITTEN_SINCE)
         if change.verb == "replace":
             raise MinigraphError(
                 "Planned update turned into a replacement",
@@ -19143,12 +19217,6 @@ def computed_releases(root: ModuleInstance) -> dict[str, list[str]]:
 
 
 FULL_PATH = lazy_pattern(r"abspath|path\.cwd")
-
-
-@cached_for_one_command  # many stacks call the same module
-def has_match(pattern: re.Pattern[str], text: str) -> bool:
-    """Return whether a pattern is found in a text."""
-    return bool(pattern.search(text))
 
 
 def written_forms(root: ModuleInstance) -> dict[str, tuple[str, ...]]:
@@ -31763,7 +31831,7 @@ def change_text(change: Change, previous: str = "") -> str:
         lines.append(f"  # (moved from {previous})")
     if change.deposed:
         lines.append("  # (left over from a partially-failed replacement of this instance)")
-    if change.verb == "update" and same(change.before, change.after):
+    if changes_only_marks(change):
         lines.append("  # (its values stay, but other ones count as sensitive now)")
     if change.verb == "forget":
         change = change._replace(after=change.before)
@@ -31806,7 +31874,8 @@ def attribute_lines(change: Change) -> list[str]:
             unchanged += 1
             continue
         remark = " # forces replacement" if name in change.forced else ""
-        rows.append(Row(name, old, new, name in hidden, remark))
+        is_new_id = name == "id" and old is None  # it is not known yet, so it shows nothing
+        rows.append(Row(name, old, new, name in hidden and not is_new_id, remark))
     lines = row_lines(rows)
     if unchanged:
         lines.append(f"    # ({counted(unchanged, 'unchanged attribute')} hidden)")
@@ -35204,6 +35273,8 @@ def load_plan(context: Setting, name: str) -> Plan:
     files = PlanFiles(context.directory)
     files.answers = {tuple(question): found for question, found in saved["answers"]}
     plan = complete_plan(stack, state, PlanOptions(**saved["options"]), read, files)
+    if not data.startswith(PLAN_START):
+        drop_updates_of_marks(plan)
     plan.timestamp = saved["timestamp"]
     if not does_as_saved(plan, saved):
         raise StateError("Saved plan is out of date",

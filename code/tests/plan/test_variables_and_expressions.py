@@ -93,7 +93,7 @@ class Expressions(Engine):
 
     def test_a_result_that_is_not_chosen_may_fail(self):
         self.applied(thing("a", "count = 0") + output("o", """[false ? [terraform_data.a[0].id] : ["b", "a"], element([1, 2], -1),
-            true ? {} : { id = terraform_data.a[0].id }, true ? 1 : bcrypt("a"), issensitive(true ? 1 : sensitive(2))]"""))
+            true ? {} : { id = terraform_data.a[0].id }, true ? 1 : 1 / 0, issensitive(true ? 1 : sensitive(2))]"""))
         self.assertEqual([["b", "a"], 2, {}, 1, True], self.value("o"))
 
     def test_the_state_has_the_true_types(self):
@@ -115,7 +115,7 @@ class ADoubtIsAnError(Engine):
                 ("count = var.none", "No value for var.none"), ("count = [1][2]", 'In [1][2]: '),
                 ("count = length(terraform_data.new.id)", "-target=terraform_data.new"),
                 ("count = length(uuid())", "It needs uuid(), which is unknown until apply"),
-                ('count = try(length(bcrypt("a")), 0)', "cannot compute bcrypt()"),
+                ('count = try(length(bcrypt("a")), 0)', "function (bcrypt in terraform_data.a"),
                 ('count = try(yamldecode("1_000"), 0)', "cannot compute yamldecode()"),
                 ("count = 1 / 0", "division by zero"), ("count = true ? 1 : []", "the same type"),
                 ("count = -1", "not negative"), ("count = null", "other than null"),
@@ -127,6 +127,10 @@ class ADoubtIsAnError(Engine):
                 self.stops(words)
                 self.assertNotIn("destroyed", self.run_main("plan").out)
                 self.assertEqual(before, self.text())
+
+    def test_a_mere_refresh_reports_it_too(self):
+        self.root(output("o", 'tonumber("x")'))
+        self.stops("a number is required", "-refresh-only")
 
     def test_a_pattern_that_backtracks_without_end_is_given_up(self):
         self.root(output("o", f'can(regex("^(a+)+$", "{"a" * 60}!"))'))
@@ -164,3 +168,9 @@ class Secrets(Engine):
         self.applied(file("a", '"x"'))
         self.assertIn("0 added, 1 changed", self.applied(file("a", 'sensitive("x")')))
         self.assertEqual(("", "x"), (self.actions(), self.text("a.txt")))
+
+    def test_an_ignored_argument_keeps_its_mark_with_its_value(self):
+        ignoring = block("lifecycle", "ignore_changes = [input]")
+        self.applied(thing("a", 'input = sensitive("walnut")', ignoring))
+        self.assertIn("No changes", self.applied(thing("a", 'input = "x"', ignoring)))
+        self.assertNotIn("walnut", self.done("destroy"))

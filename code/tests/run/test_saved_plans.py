@@ -40,5 +40,5 @@ class WhatWasShown(Engine):
         self.files({"a.txt": "old"})
         self.applied(file("a", '"new"') + file("b", 'local_file.a.id == "" ? "" : file("a.txt")'))
         self.assertEqual("new", self.text("b.txt"))
-        self.root(file("a", '"newer"') + thing("b", 'input = file("a.txt")', "triggers_replace = local_file.a.id"))
+        self.root(file("a", '"newer"') + thing("b", 'input = { old = [file("a.txt"), local_file.a.id] }'))
         self.stops("input is not what the plan showed")

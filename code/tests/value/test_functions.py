@@ -9,23 +9,24 @@ class Texts(Values):
     def test_case_and_trimming(self):
         self.check(r"""
             [upper("aé"), lower("AÉ"), title("ab-c d_e 1f")]  ->  ["AÉ","aé","Ab-C D_e 1f"]
-            upper("ß")  ->  open
+            upper("aß")  ->  "Aß"
+            upper("ŉ")  ->  open
             [trim("-a-", "-"), trimspace(" a\n"), chomp("a\r\n\n")]  ->  ["a","a","a"]
             [trimprefix("aab", "a"), trimsuffix("abb", "b")]  ->  ["ab","ab"]
             [startswith("ab", "a"), endswith("ab", "a"), strcontains("ab", "b")]
                 ->  [true,false,true]""")
 
-    def test_letters_are_counted_only_where_each_character_is_one(self):
+    def test_a_mark_counts_with_its_letter_and_joining_scripts_are_left_open(self):
         self.check(r"""
             [length("aé"), strrev("abé")]  ->  [2,"éba"]
-            length("q\u0301")  ->  open
-            length("a\r\n")  ->  open
+            length("q\u0301")  ->  1
+            length("a\r\n")  ->  2
             [length("\u0cef"), length("\u1200")]  ->  [1,1]
             length("\u0d15")  ->  open
             length("\u0d00")  ->  open
             length("\u11ff")  ->  open
-            length("\U0001f1e6")  ->  open
-            length("\U0001f1ff")  ->  open
+            length("\U0001f1e6")  ->  1
+            length("\U0001f1ff\U0001f1e6\U0001f44d\U0001f3fd")  ->  2
             length("\U0001f600")  ->  1""")
 
     def test_parts_of_a_text(self):
@@ -108,15 +109,15 @@ class Formats(Values):
             format("%e %.1e %g", 1, 0, 1234567)  ->  "1.000000e+00 0.0e+00 1.234567e+06"
             format("%.1f %.1s %#v", 0.25, "ab", "c")  ->  "0.2 a \"c\""
             format("%v %v %v", 1000000, 0.0001, -0.00001)  ->  "1e+06 0.0001 -1e-05"
+            format("%03s %-03s", "a", "b")  ->  "00a b00"
             format("%.2g", 1)  ->  open""")
 
     def test_corners_of_go_are_left_open(self):
         self.check(r"""
             format("%")  ->  open
             format("%[0]s", 1)  ->  open
-            format("%03s", "a")  ->  open
             format("%5t", true)  ->  open
-            format("%3s", "q\u0301")  ->  open""")
+            format("%3s", "\u0d15")  ->  open""")
 
     def test_an_unknown_argument_leaves_the_start_known(self):
         self.check(r"""
@@ -551,4 +552,5 @@ class Encodings(Values):
             base64gunzip("YQ==")  ->  open
             urldecode("a+%C3%A9")  ->  "a é"
             urldecode("%z")  ->  error
+            can(regex("^(?=.*a)", "a"))  ->  false
             can(cidrhost("300.0.0.0/8", 0))  ->  false""")

@@ -22,7 +22,7 @@ class Arithmetic(Values):
             [0.1 + 0.2, 0.1 + 0.2 == 0.3, 0.1 + 0.2 < 0.3, floor(1 / 3 * 3)]  ->  [0.3,true,false,1]
             [0.5 % 0.3 < 0.2, length(tostring(1 / 3))]  ->  [true,157]
             length("a") / length("abc")  ->  0.33333333333333333334
-            0 * -1  ->  open
+            [0 * -1, [7][-length([])]]  ->  [-0,7]
             1 / 0  ->  open""")
 
     def test_a_length_is_never_negative_so_some_comparisons_may_be_known(self):
@@ -353,7 +353,7 @@ class TypesOfResults(Values):
             true ? 1 : split(",", local.u)[0]  ->  "1"
             true ? 1 : (local.u == "a" ? "b" : "c")  ->  "1"
             true ? 1 : (local.u == "a" ? ["b"] : ["c"])[0]  ->  "1"
-            true ? 1 : upper("ß")  ->  open
+            true ? 1 : upper("ŉ")  ->  open
             true ? 1 : can(local.u) ? 2 : 3  ->  1
             length(local.u == "a" ? { a = 1 } : { a = 2 })  ->  1
             length(local.u == "a" ? [1] : [1, 2])  ->  late
