@@ -20,7 +20,10 @@ from case_tools import (
 
 QUOTED = r'"((?:[^"\\]|\\.)*)"'
 DOT_LINE = re.compile(rf"^\s*{QUOTED}(?:\s*->\s*{QUOTED})?")
-STEP = re.compile(r"^([^\s.]+\.[^\s.]+)( \(destroy\)| \((?:destroy )?deposed [^)]*\))?$")
+NAME = r'[^\s.:\["]+'
+KEY = r'(?:\[(?:\d+|"(?:[^"\\]|\\.)*")\])?'
+ADDRESS = rf"(?:module\.{NAME}{KEY}\.)*(?:data\.)?(?!(?:local|output|var|module)\.){NAME}\.{NAME}{KEY}"
+STEP = re.compile(rf"^({ADDRESS})( \(destroy\)| \((?:destroy )?deposed [^)]*\))?$")
 
 
 def read_dot(text: str) -> Deps:
@@ -121,10 +124,8 @@ def strip_suffix(name: str) -> str:
 
 
 def is_resource(name: str) -> bool:
-    """Return whether a node name is the address of a managed resource."""
-    return bool(re.match(r"^[^\s.]+\.[^\s.]+$", name)) and not name.startswith(
-        ("local.", "output.", "var.", "provider[")
-    )
+    """Return whether a node name is the address of a resource, a data source or one of their instances."""
+    return bool(re.fullmatch(ADDRESS, name))
 
 
 def step_graph(dot: str, left_behind: dict[str, set[str]]) -> Deps:
@@ -133,19 +134,15 @@ def step_graph(dot: str, left_behind: dict[str, set[str]]) -> Deps:
     ``left_behind`` holds the deposed keys that existed before this plan, by address.
     """
     graph = read_dot(dot)
-    names = {
-        name: step_name(name, left_behind)
-        for name in graph
-        if STEP.match(name) and is_resource(name.split(" ")[0])
-    }
+    names = {name: step_name(name, left_behind) for name in graph if STEP.match(name)}
     return {names[name]: {names[need] for need in needs} for name, needs in contract(graph, names).items()}
 
 
 def step_name(name: str, left_behind: dict[str, set[str]]) -> str:
     """Return the common name of a step: of a deposed object only whether it is new matters, not its key."""
-    address, _, rest = name.partition(" ")
-    if not rest:
-        return address
+    if not name.endswith(")"):
+        return name
+    address, _, rest = name.rpartition(" (")
     key = rest.rstrip(")").rpartition(" ")[2]
     return f"{address} (destroy deposed)" if key in left_behind.get(address, ()) else f"{address} (destroy)"
 
@@ -154,8 +151,9 @@ def step_name(name: str, left_behind: dict[str, set[str]]) -> str:
 # read_events("terraform_data.a: Creating...\n")  ->  [("terraform_data.a", "start")]
 
 LOG_LINE = re.compile(
-    r"^(?P<address>[^\s:]+\.[^\s:]+)(?: \(deposed object (?P<key>[^)]*)\))?: "
-    r"(?P<what>Creating|Modifying|Destroying|Creation complete|Modifications complete|Destruction complete)\b"
+    rf"^(?P<address>{ADDRESS})(?: \(deposed object (?P<key>[^)]*)\))?: "
+    r"(?P<what>Creating|Modifying|Destroying|Reading|"
+    r"Read complete|Creation complete|Modifications complete|Destruction complete)\b"
 )
 
 
@@ -175,7 +173,7 @@ def event_of(
     address: str, key: Optional[str], what: str, left_behind: dict[str, set[str]], before: list[Event]
 ) -> Event:
     """Return the event of one log line; a destruction ends the oldest one of its address still running."""
-    if what in ("Creating", "Modifying"):
+    if what in ("Creating", "Modifying", "Reading"):
         return address, "start"
     if what == "Destroying":
         return step_name(
@@ -221,6 +219,8 @@ ACTIONS = {
     ("create",): "create",
     ("update",): "update",
     ("delete",): "delete",
+    ("read",): "read",
+    ("forget",): "forget",
     ("delete", "create"): "replace",
     ("create", "delete"): "create_before_destroy replace",
 }
@@ -272,6 +272,7 @@ def plan_facts(document: Any) -> Facts:
     """Return what a plan document (show -json) says about actions, reasons, unknowns and outputs."""
     facts: Facts = {
         "actions": {},
+        "moved": {},
         "reasons": {},
         "replace_paths": {},
         "after_unknown": {},
@@ -282,6 +283,8 @@ def plan_facts(document: Any) -> Facts:
         address = change["address"] + (" (deposed)" if change.get("deposed") else "")
         body = change["change"]
         facts["actions"][address] = ACTIONS[tuple(body["actions"])]
+        if change.get("previous_address"):
+            facts["moved"][address] = change["previous_address"]
         if change.get("action_reason"):
             facts["reasons"][address] = change["action_reason"]
         if body.get("replace_paths"):
@@ -322,8 +325,17 @@ def state_document(directory: str) -> Any:
 def state_instances(document: Any) -> Iterator[tuple[str, Any]]:
     """Yield (address, instance) for every object of a state document."""
     for resource in document.get("resources", ()):
+        module = f"{resource['module']}." if resource.get("module") else ""
+        mode = "data." if resource.get("mode") == "data" else ""
         for instance in resource["instances"]:
-            yield f"{resource['type']}.{resource['name']}", instance
+            yield f"{module}{mode}{resource['type']}.{resource['name']}{key_text(instance.get('index_key'))}", instance
+
+
+def key_text(key: Any) -> str:
+    """Return the key of an instance as it stands in an address."""
+    if key is None:
+        return ""
+    return f"[{key if isinstance(key, Number) else json.dumps(key, ensure_ascii=False)}]"
 
 
 def read_state(directory: str) -> dict[str, Any]:
@@ -353,17 +365,50 @@ def deposed_keys(directory: str) -> dict[str, set[str]]:
 def stored_values(document: Any, marks: bool = True) -> dict[str, Any]:
     """Return ADDRESS.ATTRIBUTE and output.NAME -> stored value; ids as <ADDRESS.id>, or as <ID>."""
     values: dict[str, Any] = {}
-    names: dict[str, str] = {}
     for address, instance in state_instances(document):
         if not instance.get("deposed"):
-            attributes = instance["attributes"]
-            if isinstance(attributes.get("id"), str) and not isinstance(attributes["id"], Number):
-                names[attributes["id"]] = f"<{address}.id>" if marks else "<ID>"
-            for name, value in attributes.items():
+            for name, value in instance["attributes"].items():
                 values[f"{address}.{name}"] = unwrapped(value)
     for name, body in document.get("outputs", {}).items():
         values[f"output.{name}"] = body["value"]
+    names = id_marks(document, marks)
     return {key: renamed(plain(value), names) for key, value in values.items()}
+
+
+def id_marks(document: Any, by_address: bool = True) -> dict[str, str]:
+    """Return the mark for each generated id. That of a data source is the same in every run, and needs none."""
+    names = {}
+    for address, instance in state_instances(document):
+        identity = instance["attributes"].get("id")
+        if type(identity) is str and not instance.get("deposed") and not re.search(r"(^|\.)data\.local_file\.", address):
+            names[identity] = f"<{address}.id>" if by_address else "<ID>"
+    return names
+
+
+def stored_types(document: Any) -> dict[str, Any]:
+    """Return the stored type of each dynamic attribute and of each output."""
+    types = {f"output.{name}": body["type"] for name, body in document.get("outputs", {}).items()}
+    for address, instance in state_instances(document):
+        for name, value in instance["attributes"].items():
+            if unwrapped(value) is not value and not instance.get("deposed"):
+                types[f"{address}.{name}"] = value["type"]
+    names = id_marks(document)
+    return {key: renamed(value, names) for key, value in types.items()}
+
+
+def sensitive_paths(document: Any) -> dict[str, Any]:
+    """Return the paths that are marked as sensitive in each object, and True for each sensitive output."""
+    found: dict[str, Any] = {
+        f"output.{name}": True for name, body in document.get("outputs", {}).items() if body.get("sensitive")}
+    for address, instance in state_instances(document):
+        if instance.get("sensitive_attributes") and not instance.get("deposed"):
+            found[address] = sorted(map(path_text, instance["sensitive_attributes"]))
+    return found
+
+
+def path_text(path: list[Any]) -> str:
+    """Return a stored path as it would be written, such as .input[0]."""
+    return "".join(f".{step['value']}" if step["type"] == "get_attr" else key_text(unwrapped(step["value"])) for step in path)
 
 
 def unwrapped(value: Any) -> Any:
@@ -419,7 +464,7 @@ def resource_or_step_graph(dot: str) -> Deps:
         re.sub(r" \(expand\)$", "", name): {re.sub(r" \(expand\)$", "", need) for need in needs}
         for name, needs in read_dot(dot).items()
     }
-    kept = [name for name in graph if STEP.match(name) and is_resource(name.partition(" ")[0])]
+    kept = [name for name in graph if STEP.match(name)]
     bare = {
         name: re.sub(r"\((?:destroy )?deposed [0-9A-Za-z]+\)", "(destroy deposed)", name) for name in kept
     }

@@ -19,7 +19,7 @@ import sys
 import tempfile
 import traceback
 from pathlib import Path
-from typing import Any, NamedTuple, Optional
+from typing import Any, Mapping, NamedTuple, Optional
 
 TESTS = Path(__file__).resolve().parents[2] / "tests"
 CODE = Path(os.environ.get("MINIGRAPH_CODE", TESTS.parent))
@@ -63,12 +63,14 @@ class Minigraph:
 
     name = "minigraph"
 
-    def run(self, directory: str, *argv: str) -> Outcome:
+    def run(self, directory: str, *argv: str, environment: Optional[Mapping[str, str]] = None) -> Outcome:
         """Return the outcome of main(["-chdir=directory", *argv])."""
         main = load_main()
         out, err = captured_stream(), captured_stream()
         handlers = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
         here = os.getcwd()
+        before = {name: os.environ.get(name) for name in environment or ()}
+        set_environment(environment or {})
         with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
             try:
                 status = main.main([f"-chdir={directory}", *argv])
@@ -78,9 +80,19 @@ class Minigraph:
                 traceback.print_exc()
                 status = -1
         os.chdir(here)
+        set_environment(before)
         for number, handler in handlers.items():
             signal.signal(number, handler)
         return Outcome(status or 0, captured_text(out), captured_text(err))
+
+
+def set_environment(settings: Mapping[str, Optional[str]]) -> None:
+    """Set variables of our own environment. None removes one."""
+    for name, text in settings.items():
+        if text is None:
+            del os.environ[name]
+        else:
+            os.environ[name] = text
 
 
 def captured_stream() -> io.TextIOWrapper:
@@ -101,10 +113,10 @@ class Program:
         self.name = name
         self.command = command
 
-    def run(self, directory: str, *argv: str) -> Outcome:
+    def run(self, directory: str, *argv: str, environment: Optional[Mapping[str, str]] = None) -> Outcome:
         """Return the outcome of the command line."""
         done = subprocess.run(
-            [*self.command, *argv], cwd=directory, env=clean_environment(), capture_output=True
+            [*self.command, *argv], cwd=directory, env={**clean_environment(), **(environment or {})}, capture_output=True
         )
         return Outcome(
             done.returncode, done.stdout.decode("utf-8", "replace"), done.stderr.decode("utf-8", "replace")
@@ -190,9 +202,9 @@ def first_refusal(tool: Any, directory: str) -> tuple[Optional[str], Outcome]:
     return None, outcome
 
 
-def planned(tool: Any, directory: str, args: list[str]) -> tuple[Outcome, Any]:
+def planned(tool: Any, directory: str, args: list[str], environment: Optional[Mapping[str, str]] = None) -> tuple[Outcome, Any]:
     """Return the outcome of plan -out=plan.bin and the plan document."""
-    outcome = tool.run(directory, "plan", "-no-color", "-out=plan.bin", *args)
+    outcome = tool.run(directory, "plan", "-no-color", "-out=plan.bin", *args, environment=environment)
     if outcome.status:
         return outcome, {}
     shown = tool.run(directory, "show", "-json", "plan.bin")
