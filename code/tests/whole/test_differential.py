@@ -9,7 +9,9 @@ from concurrent.futures import ProcessPoolExecutor
 from typing import Any, Iterator
 
 import cases
+import comparing
 import differential
+import drawn_edits
 import support
 
 STACKS = int(os.environ.get("MINIGRAPH_STACKS", "2"))  # CI asks for more
@@ -20,9 +22,9 @@ def load_tests(loader: unittest.TestLoader, tests: unittest.TestSuite, pattern: 
     return support.beside(tests)
 
 
-def hunt(seed: int) -> tuple[int, list[str], str]:
-    """Return (seed, differences, where to look)."""
-    return differential.hunt(seed, smaller=False, short=True)
+def hunt(seed: int) -> differential.Hunt:
+    """Compare a plain stack, which needs no provider. CI also compares stacks with modules."""
+    return differential.hunt(differential.read_options(["--plain", "--short", "--no-shrink"]), seed)
 
 
 class RandomStacks(unittest.TestCase):
@@ -32,7 +34,7 @@ class RandomStacks(unittest.TestCase):
     def test_both_tools_agree_on_random_stacks_and_edits(self) -> None:
         with ProcessPoolExecutor(2) as pool:
             hunts = list(pool.map(hunt, range(1, STACKS + 1)))
-        for seed, found, place in hunts:
+        for seed, found, place, _ in hunts:
             with self.subTest(f"seed {seed}"):
                 self.assertEqual(found, [], place)
         self.assertEqual(STACKS, len(hunts))
@@ -77,3 +79,29 @@ class TheGenerator(unittest.TestCase):
             differential.without(config, "resource", "a"),
             {"resource": {"terraform_data": {"b": {"input": "xgone", "depends_on": []}}}},
         )
+
+
+class StacksWithModules(unittest.TestCase):
+    """The drawer reaches every feature, and the comparison sees instances in modules."""
+
+    def test_a_seed_always_gives_the_same_moves(self) -> None:
+        self.assertEqual(drawn_edits.modular_moves(random.Random(7)), drawn_edits.modular_moves(random.Random(7)))
+
+    def test_thirty_seeds_draw_every_feature(self) -> None:
+        text = str([drawn_edits.modular_moves(random.Random(seed)) for seed in range(30)])
+        features = ("TF_VAR_", "-var=", "-var-file=", "auto.tfvars", "sensitive", "count =", "for_each =", "from = module.",
+                    "removed {", 'data "local_file"', "depends_on = [module.", "replace_triggered_by", "postcondition",
+                    "create_before_destroy", "-target=module.", "-exclude=", "-replace=")
+        self.assertEqual([], [feature for feature in features if feature not in text])
+
+    def test_native_files_shrink_to_what_still_differs(self) -> None:
+        text = 'variable "v" {\n}\n\nresource "terraform_data" "a" {\n  count = 2\n  input = 1\n}\n'
+        small = differential.shrink([differential.Move({}, files={"main.tf": text})], lambda moves: "count = 2" in str(moves))
+        self.assertEqual({"main.tf": 'resource "terraform_data" "a" {\n  count = 2\n}\n'}, small[0].files)
+
+    def test_a_missing_wait_of_an_instance_in_a_module_is_told(self) -> None:
+        step = r'"module.m[\"x.y z\"].terraform_data.a[0]"'
+        drawings = (f'{step} -> "module.m.var.v"\n"module.m.var.v" -> "data.local_file.f"', f'{step}\n"data.local_file.f"')
+        theirs, mine = ({"step_graph": cases.step_graph(dot, {}), "actions": {}} for dot in drawings)
+        self.assertEqual(['missing wait: module.m["x.y z"].terraform_data.a[0] for data.local_file.f'],
+                         comparing.same_steps(theirs, mine))
