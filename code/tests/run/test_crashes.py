@@ -83,7 +83,7 @@ class KillNine(unittest.TestCase):
     """After SIGKILL at any moment the next command knows every object that exists."""
 
     def test_eight_kills_lose_nothing(self) -> None:
-        """The quick form of ``crash.py --count 500``: two mixed stacks."""
+        """The quick form of ``crash.py --count 500``: a plain stack, and one with modules and moves."""
         done, losses = crash.campaigns(seed=20, count=8, jobs=2, per_campaign=4, size=10)
         self.assertEqual([], losses)
         self.assertGreaterEqual(sum(campaign.kills for campaign in done), 8)
@@ -109,6 +109,34 @@ class KillNine(unittest.TestCase):
             crash.check_converges(directory, False)
             crash.check_destroys(directory)
             return cut
+
+
+class KillInAMove(InDirectory):
+    """The moves are written before the first step, and a kill at any of those writes leaves each object one name."""
+
+    def test_each_of_the_first_writes_may_be_the_last(self) -> None:
+        self.write({"resource": {"terraform_data": {"a": {}}}})
+        crash.run(self.directory, "apply")
+        state = (self.directory / crash.STATE).read_bytes()
+        self.write({"resource": {"terraform_data": {"b": {"count": 3}}},
+                    "moved": [{"from": "terraform_data.a", "to": "terraform_data.b[1]"}]})
+        kept = crash.kept_objects(self.directory)
+        seen = set()
+        for number in range(1, 19):
+            (self.directory / crash.STATE).write_bytes(state)
+            (self.directory / crash.JOURNAL).unlink(missing_ok=True)
+            ended = crash.run(self.directory, "apply", patch=crash.DIE_AT_WRITE.format(number=number))
+            self.assertEqual(-signal.SIGKILL, ended.status, ended)
+            objects = crash.known_objects(self.directory)
+            crash.check_names(objects, kept, is_finished=False)
+            seen.update(item["address"] for item in objects)
+        self.assertLessEqual({"terraform_data.a", "terraform_data.b[1]"}, seen)
+
+    def test_the_check_notices_two_names_and_none(self) -> None:
+        old, new = ({"type": "terraform_data", "address": address, "values": {"id": "1"}} for address in ("old", "new"))
+        for objects, is_finished in (([old, new], False), ([], False), ([old], True)):
+            with self.assertRaises(crash.Loss):
+                crash.check_names(objects, [crash.Kept("1", "old", "new")], is_finished)
 
 
 class DamagedJournal(InDirectory):

@@ -13,6 +13,11 @@ its log, sometimes kills what recovers from that as well, and after each kill ch
 - the next apply converges to "No changes", the next destroy leaves no file and an empty state;
 - on stacks of terraform_data, terraform (where it is on PATH) lists the same objects and plans no change.
 
+Every second campaign has a stack with variables, instances and modules, as ``differential.py`` draws them, and its
+edits hold moves. There each object must have exactly one name after a kill. What the plan keeps must have its old or
+its new name, and the new one after the next apply. Many of these kills come at one of the first writes to the disk,
+because the moves are recorded before the first step.
+
 Half of the runs rewrite the state slowly, through a replaced ``main.StateFile.write``, so that kills hit rewrites.
 """
 from __future__ import annotations
@@ -32,12 +37,17 @@ import sys
 import tempfile
 import time
 import traceback
+from collections import Counter
 from pathlib import Path
 from typing import Any, NamedTuple, Optional, Sequence
 
-CODE = Path(__file__).resolve().parents[2]
-sys.path.append(str(CODE / "tools" / "recorded_cases"))
+sys.path += [str(Path(__file__).resolve().parents[1] / name) for name in ("recorded_cases", "real_tools")]
 import cases  # noqa: E402
+from case_facts import ADDRESS  # noqa: E402
+from case_tools import CODE  # noqa: E402
+from drawn_edits import edit  # noqa: E402
+from drawn_stacks import AUTOMATIC_FILES, ModularStack  # noqa: E402
+from scenarios import put_files  # noqa: E402
 
 STATE = "terraform.tfstate"
 JOURNAL = ".terraform.tfstate.journal"
@@ -65,6 +75,19 @@ def write_slowly(self, state):
         self.file.flush()
         time.sleep({pause} / 10)
 main.StateFile.write = write_slowly
+"""
+DIE_AT_WRITE = """
+import itertools, sys
+writes = itertools.count(1)
+def count_writes(frame, event, called):
+    if event == "c_call" and called.__name__ in ("writelines", "flush", "fsync", "truncate", "remove", "unlink"):
+        if next(writes) == {number}:
+            os.kill(os.getpid(), signal.SIGKILL)
+begin_journal = main.Journal.__init__
+def begin_and_count(*given, **named):
+    sys.setprofile(count_writes)
+    begin_journal(*given, **named)
+main.Journal.__init__ = begin_and_count
 """
 SLOW_CREATE = """
 provider = main.PROVIDERS["terraform_data"]
@@ -271,8 +294,48 @@ def known_objects(directory: Path) -> list[dict[str, Any]]:
     after = snapshot(directory)
     expect(before == after, f"show changed {differing(before, after)}")
     values = json.loads(shown.stdout).get("values") or {}
-    objects: list[dict[str, Any]] = values.get("root_module", {}).get("resources", [])
-    return objects
+    return objects_in(values.get("root_module", {}))
+
+
+def objects_in(module: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the managed objects of a shown module and of those below it."""
+    own = [item for item in module.get("resources", ()) if item["mode"] == "managed"]
+    return own + [item for child in module.get("child_modules", ()) for item in objects_in(child)]
+
+
+def identity(kind: str, values: dict[str, Any]) -> Optional[str]:
+    """Return what tells an object of a drawn stack from all others. Two sleeps can be alike in everything."""
+    return None if kind == "time_sleep" else values["filename" if kind == "local_file" else "id"]
+
+
+class Kept(NamedTuple):
+    """An object that a plan neither destroys nor forgets, with its address before and after the moves."""
+
+    identity: Optional[str]
+    old: str
+    new: str
+
+
+def kept_objects(directory: Path) -> list[Kept]:
+    """Return the objects that the next apply keeps. A copy is planned, so that any recovery is left to that apply."""
+    with tempfile.TemporaryDirectory(prefix="minigraph-crash-", dir=cases.memory()) as name:
+        shutil.copytree(directory, name, dirs_exist_ok=True)
+        planned = run(Path(name), "plan", "-out=plan.bin")
+        shown = run(Path(name), "show", "-json", "plan.bin")
+    expect(planned.status == 0 and shown.status == 0, "the plan fails", planned, shown)
+    return [Kept(identity(item["type"], item["change"]["before"]), item.get("previous_address", item["address"]), item["address"])
+            for item in json.loads(shown.stdout).get("resource_changes", ())
+            if item["mode"] == "managed" and item["change"]["actions"] in (["no-op"], ["update"])]
+
+
+def check_names(objects: Sequence[dict[str, Any]], kept: Sequence[Kept], is_finished: bool) -> None:
+    """Check that no object has two names, and that each kept one has its new name, or its old one until the end."""
+    names = [(identity(item["type"], item["values"]), item["address"]) for item in objects]
+    counts = Counter(which for which, _ in names if which)
+    doubled = [address for which, address in names if counts[which] > 1]
+    expect(not doubled, f"one object has several names: {doubled}")
+    for which, old, new in kept:
+        expect((which, new) in names or (not is_finished and (which, old) in names), f"{old} is lost on its way to {new}")
 
 
 def known_files(objects: Sequence[dict[str, Any]]) -> set[str]:
@@ -292,7 +355,7 @@ def raw_state(directory: Path) -> Optional[dict[str, Any]]:
     return state if isinstance(state, dict) and state.get("version") == 4 else None
 
 
-STEP = re.compile(r"^(\S+?)(?: \(deposed object (\w+)\))?: (Creating\.\.\.|Creation complete|Destroying\.\.\.)"
+STEP = re.compile(rf"^({ADDRESS})(?: \(deposed object (\w+)\))?: (Creating\.\.\.|Creation complete|Destroying\.\.\.)"
                   r"(?:.*\[id=(.*)\])?")
 
 
@@ -388,6 +451,7 @@ class Campaign:
         self.tags: Tags = {}
         self.kills = 0
         self.cut_rewrites = 0  # kills that left half a state file
+        self.in_moves = 0  # kills of an apply that had objects to move
         self.usual = 0.8  # seconds that a whole run takes, learnt from those that ended by themselves
         self.evidence: dict[str, bytes] = {}  # the directory as the last kill left it
         self.history: list[str] = []
@@ -398,15 +462,20 @@ class Campaign:
         stack = mixed_stack(self.draw, self.generation, self.size, self.tags, self.only_data)
         (self.directory / "main.tf.json").write_text(json.dumps(stack, indent=1))
 
-    def killed(self, command: str) -> bool:
-        """Run a command, kill it, check what is left; return whether the kill came in time."""
+    def run_to_kill(self, command: str) -> tuple[Ended, str]:
+        """Run a command with a kill at a random moment; return how it ended, and the moment in words."""
         pause = self.draw.choice((0.0, 0.0, 0.1, 0.4))
         early = self.draw.random() < 0.5
         moment = (Moment(self.draw.uniform(0, 0.02) + self.draw.choice((0, pause)), self.draw.randint(1, 40)) if early
                   else Moment(self.draw.uniform(0.05, self.usual + pause)))
         ended = run(self.directory, command, kill=moment, patch=SLOW_WRITE.format(pause=pause) if pause else "")
+        return ended, f"{moment}, slow write {pause}"
+
+    def killed(self, command: str) -> bool:
+        """Run a command, kill it, check what is left; return whether the kill came in time."""
+        ended, moment = self.run_to_kill(command)
         self.evidence = snapshot(self.directory)
-        self.history.append(f"{command} generation {self.generation}, {moment}, slow write {pause}: {ended.status}")
+        self.history.append(f"{command} generation {self.generation}, {moment}: {ended.status}")
         if ended.status != -signal.SIGKILL:
             expect(ended.status == 0 and "Error" not in ended.stderr, f"{command} fails by itself", ended)
             self.usual = 0.7 * self.usual + 0.3 * ended.seconds
@@ -431,21 +500,73 @@ class Campaign:
             command = self.draw.choice(("apply", "destroy"))
         follow = self.draw.random()
         if follow < 0.55:
-            check_converges(self.directory, self.only_data)
+            self.converge()
         elif follow < 0.75:
-            check_destroys(self.directory)
+            self.destroy()
+
+    def converge(self) -> None:
+        """Apply to the end, and check the result."""
+        check_converges(self.directory, self.only_data)
+
+    def destroy(self) -> None:
+        """Destroy to the end, and check the result."""
+        check_destroys(self.directory)
 
     def finish(self) -> None:
         """Mend what the last kill left, and take everything down."""
-        check_converges(self.directory, self.only_data)
-        check_destroys(self.directory)
+        self.converge()
+        self.destroy()
 
 
-def campaign(seed: str, kills: int, size: int = 14, only_data: bool = False) -> Campaign:
+class MovingCampaign(Campaign):
+    """A campaign on a stack with modules, whose edits move objects."""
+
+    def __init__(self, directory: Path, seed: str) -> None:
+        super().__init__(directory, seed)
+        self.stack = ModularStack(self.draw, (*KINDS, "terraform_data"), AUTOMATIC_FILES)
+        self.kept: list[Kept] = []
+
+    def next_generation(self) -> None:
+        """Write the next configuration. If the state is empty, fill it first, so that there is something to move."""
+        put_files(self.directory, self.stack.files())
+        if not known_objects(self.directory):
+            self.converge()
+        self.generation += 1
+        edit(self.stack, moves=self.draw.randint(1, 4))
+        put_files(self.directory, self.stack.files())
+
+    def run_to_kill(self, command: str) -> tuple[Ended, str]:
+        """Let most runs die at a counted write, because a kill by the clock seldom hits the moves."""
+        if self.draw.random() < 0.3:
+            return super().run_to_kill(command)
+        number = self.draw.randint(1, self.draw.choice((12, 20, 60)))
+        return run(self.directory, command, patch=DIE_AT_WRITE.format(number=number)), f"write {number}"
+
+    def killed(self, command: str) -> bool:
+        """Kill a command, and also check the names of the objects."""
+        self.evidence = snapshot(self.directory)
+        self.kept = kept_objects(self.directory) if command == "apply" else []
+        in_time = super().killed(command)
+        self.in_moves += in_time and any(each.old != each.new for each in self.kept)
+        check_names(known_objects(self.directory), self.kept, is_finished=not in_time)
+        return in_time
+
+    def converge(self) -> None:
+        """Apply to the end, and check that the kept objects have arrived."""
+        self.evidence = snapshot(self.directory)
+        super().converge()
+        check_names(known_objects(self.directory), self.kept, is_finished=True)
+
+    def destroy(self) -> None:
+        """Destroy to the end, which keeps nothing."""
+        self.kept = []
+        super().destroy()
+
+
+def campaign(seed: str, kills: int, size: int = 14, only_data: bool = False, moving: bool = False) -> Campaign:
     """Run rounds until there were so many kills; where something is lost, keep the evidence and say where."""
     with tempfile.TemporaryDirectory(prefix="minigraph-crash-", dir=cases.memory()) as name:
-        done = Campaign(Path(name), seed, size, only_data)
-        done.next_generation()
+        done = MovingCampaign(Path(name), seed) if moving else Campaign(Path(name), seed, size, only_data)
         try:
             while done.kills < kills:
                 done.round()
@@ -466,11 +587,11 @@ def keep(files: dict[str, bytes]) -> str:
 
 
 def campaigns(seed: int, count: int, jobs: int, per_campaign: int = 10,
-              size: int = 14) -> tuple[list[Campaign], list[str]]:
+              size: int = 14, only_moving: bool = False) -> tuple[list[Campaign], list[str]]:
     """Run campaigns side by side until there were ``count`` kills; return them and what was lost."""
     number = max(1, (count + per_campaign - 1) // per_campaign)
-    work = [(f"{seed}/{i}", min(per_campaign, count - i * per_campaign), 60 if i % 8 == 2 else size, i % 8 == 2)
-            for i in range(number)]
+    work = [(f"{seed}/{i}", min(per_campaign, count - i * per_campaign), 60 if i % 8 == 2 else size, i % 8 == 2,
+             only_moving or i % 2 == 1) for i in range(number)]
     done, losses = [], []
     cases.load_main()
     with multiprocessing.get_context("fork").Pool(jobs) as pool:
@@ -485,7 +606,7 @@ def campaigns(seed: int, count: int, jobs: int, per_campaign: int = 10,
     return done, losses
 
 
-def _job(work: tuple[str, int, int, bool]) -> tuple[Optional[Campaign], str]:
+def _job(work: tuple[str, int, int, bool, bool]) -> tuple[Optional[Campaign], str]:
     """Run one campaign; return it, or what it lost."""
     try:
         return campaign(*work), ""
@@ -524,7 +645,8 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
     parser.add_argument("--count", type=int, default=500, help="kills (default 500)")
     parser.add_argument("--seed", type=int, default=int(time.time()), help="printed, so that a run can be repeated")
     parser.add_argument("--jobs", type=int, default=(os.cpu_count() or 2) * 2, help="campaigns side by side")
-    parser.add_argument("--size", type=int, default=14, help="resources in a stack (default 14)")
+    parser.add_argument("--size", type=int, default=14, help="resources in a plain stack (default 14)")
+    parser.add_argument("--moving", action="store_true", help="only stacks with modules and moves")
     parser.add_argument("--applies", type=int, help="instead: so many applies of one directory at once")
     options = parser.parse_args(arguments)
     if options.applies:
@@ -532,9 +654,10 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
             print(many_applies(Path(name), options.applies))
         return 0
     started = time.perf_counter()
-    done, losses = campaigns(options.seed, options.count, options.jobs, size=options.size)
+    done, losses = campaigns(options.seed, options.count, options.jobs, size=options.size, only_moving=options.moving)
     print(f"seed {options.seed}: {sum(c.kills for c in done)} kills in {len(done)} campaigns, "
           f"{sum(c.cut_rewrites for c in done)} of them in the middle of a rewrite of the state, "
+          f"{sum(c.in_moves for c in done)} in an apply with moves, "
           f"{len(losses)} campaigns with a loss, {time.perf_counter() - started:.0f} s")
     return 1 if losses else 0
 
