@@ -4,6 +4,8 @@
     python3 code/tools/bench.py                            every shape at 1,000 and 10,000, with ratios to tofu
     python3 code/tools/bench.py --sizes 10000,100000 --shapes random,chain --runs 1
     python3 code/tools/bench.py --questions --startup      these parts alone; --help lists the others
+    python3 code/tools/bench.py --modules                  1,000 and 10,000 instances in modules
+    python3 code/tools/bench.py --against HEAD~3           the plain stacks beside a commit, or another main.py
 
 Stacks hold ``terraform_data`` only and refer to each other by ``id``, whose length does not grow along a chain.
 A number is the median of the runs; every run starts in an empty directory. "growth" compares with the size before
@@ -15,6 +17,7 @@ from __future__ import annotations
 
 import argparse
 import functools
+import itertools
 import json
 import os
 import random
@@ -34,10 +37,13 @@ DEMO = CODE / "tests" / "fixtures" / "demo"
 
 Deps = dict[str, set[str]]
 COMMANDS = ("validate", "order", "graph", "plan", "apply", "plan again", "destroy")
+HEADER = ("command", "seconds", "cpu", "MiB", "growth", "real tool", "ratio")
 SPEEDUPS = {"graph": 5.0, "plan": 20.0, "apply": 15.0, "destroy": 25.0}  # random stack of 1,000, times tofu
 SECONDS = {10_000: 4.0, 100_000: 45.0}  # random stack, every command
 MEBIBYTES = {100_000: 1024.0}
 GROWTH = 13.0  # every shape, for ten times the resources
+MODULES_SPEEDUP = 5.0  # plan and apply of 1,000 instances in modules, times tofu
+SLOWDOWN = 1.25  # plain stacks, times the program of --against
 WALK_MICROSECONDS = 60.0
 SLEEP_EXCESS = 0.03
 STARTUP_RATIO = 2.0  # of the installed program; Python keeps no bytecode of a script
@@ -141,17 +147,17 @@ def measure(command: Sequence[str], directory: Path, allowed: tuple[int, ...] = 
 
 
 @functools.lru_cache(maxsize=None)
-def installed() -> tempfile.TemporaryDirectory[str]:
+def installed(source: Path) -> tempfile.TemporaryDirectory[str]:
     """Return a directory that holds the program as pip leaves it: as a module, with its bytecode."""
     holder = tempfile.TemporaryDirectory(prefix="minigraph-bench-")
     # Another process compiles it, because our own peak of memory would count for each child.
-    subprocess.run([sys.executable, "-m", "py_compile", shutil.copy(MAIN, f"{holder.name}/minigraph.py")], check=True)
+    subprocess.run([sys.executable, "-m", "py_compile", shutil.copy(source, f"{holder.name}/minigraph.py")], check=True)
     return holder
 
 
-def minigraph_command(directory: Path, name: str) -> list[str]:
+def minigraph_command(directory: Path, name: str, source: Path = MAIN) -> list[str]:
     """Return the command line of the installed program for one row of the table."""
-    start = f"import sys; sys.path.insert(0, {installed().name!r}); import minigraph; minigraph.command()"
+    start = f"import sys; sys.path.insert(0, {installed(source).name!r}); import minigraph; minigraph.command()"
     return [sys.executable, "-c", start, f"-chdir={directory}", *name.replace("again", "").split()]
 
 
@@ -197,7 +203,7 @@ def print_table(header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
 
 def bench_commands(options: argparse.Namespace) -> list[str]:
     """Print one table for each shape and size and return the targets that were missed."""
-    tool = None if options.no_terraform else shutil.which("tofu") or shutil.which("terraform")
+    tool = real_tool(options)
     missed: list[str] = []
     for shape in options.shapes:
         before: dict[str, Cost] = {}
@@ -206,11 +212,15 @@ def bench_commands(options: argparse.Namespace) -> list[str]:
             ours = run_all(shape, size, options.runs, COMMANDS, minigraph_command)
             theirs = real_costs(tool, shape, size, options)
             print(f"\n{shape}, {size:,} resources (median of {options.runs})")
-            print_table(("command", "seconds", "cpu", "MiB", "growth", "real tool", "ratio"),
-                        [row(name, ours[name], before.get(name), theirs.get(name)) for name in COMMANDS])
+            print_table(HEADER, [row(name, ours[name], before.get(name), theirs.get(name)) for name in COMMANDS])
             missed += missed_targets(shape, size, ours, before, size_before, theirs)
             before, size_before = ours, size
     return missed
+
+
+def real_tool(options: argparse.Namespace) -> Optional[str]:
+    """Return the real tool, if there is one and it is wanted."""
+    return None if options.no_terraform else shutil.which("tofu") or shutil.which("terraform")
 
 
 def real_costs(tool: Optional[str], shape: str, size: int, options: argparse.Namespace) -> dict[str, Cost]:
@@ -222,9 +232,14 @@ def real_costs(tool: Optional[str], shape: str, size: int, options: argparse.Nam
                    lambda directory, name: terraform_command(tool, directory, name))
 
 
+def cells(cost: Cost) -> tuple[str, str, str]:
+    """Return the seconds, the processor seconds and the memory for a table."""
+    return f"{cost.seconds:.2f}", f"{cost.processor:.2f}", f"{cost.mebibytes:.0f}"
+
+
 def row(name: str, ours: Cost, before: Optional[Cost], theirs: Optional[Cost]) -> tuple[str, ...]:
     """Return one line of the table."""
-    return (name, f"{ours.seconds:.2f}", f"{ours.processor:.2f}", f"{ours.mebibytes:.0f}",
+    return (name, *cells(ours),
             f"{ours.seconds / before.seconds:.1f}" if before else "-",
             f"{theirs.seconds:.2f}" if theirs else "-",
             f"{theirs.seconds / ours.seconds:.1f}" if theirs else "-")
@@ -249,6 +264,110 @@ def missed_targets(shape: str, size: int, ours: dict[str, Cost], before: dict[st
             if ratio < SPEEDUPS[name]:
                 found.append(f"{what}: {ratio:.1f} times faster, the target is {SPEEDUPS[name]:.0f}")
     return found
+
+
+# --- beside another release -----------------------------------------------------------
+
+
+def other_program(name: str, directory: Path) -> Path:
+    """Return the file with this name, or else write the main.py of this commit into the directory."""
+    if Path(name).is_file():
+        return Path(name)
+    with open(directory / "main.py", "wb") as file:
+        if subprocess.run(["git", "-C", str(CODE), "show", f"{name}:./main.py"], stdout=file).returncode:
+            raise SystemExit(f"{name} is neither a file nor a commit")
+    return directory / "main.py"
+
+
+def bench_against(options: argparse.Namespace) -> list[str]:
+    """Print the plain stacks beside another main.py. The two take turns, so that a busy machine slows both."""
+    missed = []
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as holder:
+        other = functools.partial(minigraph_command, source=other_program(options.against, Path(holder)))
+        for shape, size in itertools.product(options.shapes, options.sizes):
+            turns = [run_all(shape, size, 1, COMMANDS, line) for line in [minigraph_command, other] * options.runs]
+            ours, theirs = medians(turns[::2]), medians(turns[1::2])
+            ratios = {name: ours[name].seconds / theirs[name].seconds for name in COMMANDS}
+            print(f"\n{shape}, {size:,} resources, beside {options.against} (median of {options.runs})")
+            print_table(("command", "seconds", "cpu", "MiB", "its seconds", "its cpu", "its MiB", "times as long"),
+                        [(name, *cells(ours[name]), *cells(theirs[name]), f"{ratios[name]:.2f}") for name in COMMANDS])
+            missed += [f"{shape} {size:,} {name}: {ratio:.2f} times as long, the target is {SLOWDOWN}"
+                       for name, ratio in ratios.items() if ratio > SLOWDOWN]
+    return missed
+
+
+# --- instances in modules -------------------------------------------------------------
+# Each service has ten instances, five of them in a nested module. Each front reads one of the backs.
+
+MODULE_COMMANDS = ("plan", "apply", "plan again", "destroy")
+MODULE_FILES = {
+    "main.tf": """variable "names" { type = set(string) }
+module "back" {
+  source   = "./service"
+  for_each = var.names
+  name     = each.key
+}
+module "front" {
+  source   = "./service"
+  for_each = var.names
+  name     = module.back[each.key].id
+}
+output "ids" { value = { for name, service in module.front : name => service.id } }
+""",
+    "service/main.tf": """variable "name" { type = string }
+resource "terraform_data" "disk" {
+  count = 5
+  input = "${upper(var.name)}-${count.index}"
+}
+module "hosts" {
+  source = "./hosts"
+  disks  = terraform_data.disk[*].id
+}
+output "id" { value = module.hosts.ids[0] }
+""",
+    "service/hosts/main.tf": """variable "disks" { type = list(string) }
+resource "terraform_data" "host" {
+  count = length(var.disks)
+  input = { disk = var.disks[count.index] }
+}
+output "ids" { value = terraform_data.host[*].id }
+"""}
+
+
+def run_modules(size: int, tool: Optional[str] = None) -> dict[str, Cost]:
+    """Return what one run of the commands takes on so many instances, with minigraph or with a real tool."""
+    line = functools.partial(terraform_command, tool) if tool else minigraph_command
+    names = json.dumps({"names": [f"s{number}" for number in range(size // 20)]})
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+        directory = Path(name)
+        for path, text in {**MODULE_FILES, "terraform.tfvars.json": names}.items():
+            (directory / path).parent.mkdir(parents=True, exist_ok=True)
+            (directory / path).write_text(text)
+        if tool:
+            measure(line(directory, "init"), directory)
+        return {command: measure(line(directory, command), directory) for command in MODULE_COMMANDS}
+
+
+def bench_modules(options: argparse.Namespace) -> list[str]:
+    """Print the time and the memory of the engine for instances in repeated and nested modules."""
+    tool = real_tool(options)
+    missed = []
+    before: dict[str, Cost] = {}
+    for size_before, size in zip([0, *options.sizes], options.sizes):
+        ours = medians([run_modules(size) for _ in range(options.runs)])
+        is_compared = tool and size <= options.terraform_limit
+        theirs = medians([run_modules(size, tool) for _ in range(options.terraform_runs)]) if is_compared else {}
+        print(f"\n{size:,} instances in modules (median of {options.runs})")
+        print_table(HEADER, [row(name, ours[name], before.get(name), theirs.get(name)) for name in MODULE_COMMANDS])
+        for name, old in before.items():
+            growth = max(ours[name].seconds / old.seconds, ours[name].mebibytes / old.mebibytes)
+            if growth > GROWTH * size / size_before / 10:
+                missed.append(f"modules {size:,} {name}: {growth:.1f} times the time or the memory of {size_before:,}")
+        if theirs and size == 1000:
+            missed += [f"modules 1,000 {name}: less than {MODULES_SPEEDUP:.0f} times as fast as the real tool"
+                       for name in ("plan", "apply") if theirs[name].seconds < MODULES_SPEEDUP * ours[name].seconds]
+        before = ours
+    return missed
 
 
 # --- parts alone ----------------------------------------------------------------------
@@ -708,7 +827,7 @@ def bench_repositories(options: argparse.Namespace) -> list[str]:
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
     "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "edits": bench_edits,
-    "repositories": bench_repositories, "page": bench_page, "startup": bench_startup}
+    "repositories": bench_repositories, "page": bench_page, "startup": bench_startup, "modules": bench_modules}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
@@ -721,6 +840,7 @@ def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
     parser.add_argument("--terraform-runs", type=int, default=1, help="runs of the real tool (default 1)")
     parser.add_argument("--terraform-limit", type=int, default=1000, help="its biggest stack (default 1000)")
     parser.add_argument("--networkx-limit", type=int, default=3000, help="its biggest graph (default 3000)")
+    parser.add_argument("--against", metavar="FILE_OR_COMMIT", help="run the plain stacks beside this main.py")
     for part, bench in PARTS.items():
         parser.add_argument(f"--{part}", action="store_true", help=(bench.__doc__ or "").split("\n")[0])
     options = parser.parse_args(arguments)
@@ -736,8 +856,9 @@ def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
 def main(arguments: Optional[Sequence[str]] = None) -> int:
     """Run what was asked for, print the tables, and return 1 where a target was missed."""
     options = read_options(arguments)
-    asked = [bench for part, bench in PARTS.items() if getattr(options, part)] or [bench_commands]
-    missed = [sentence for bench in asked for sentence in bench(options)]
+    asked = [bench for part, bench in PARTS.items() if getattr(options, part)]
+    asked += [bench_against] if options.against else []
+    missed = [sentence for bench in asked or [bench_commands] for sentence in bench(options)]
     print("\nEvery target that these figures speak of was met." if not missed else "\nMissed:")
     for sentence in missed:
         print(f"- {sentence}")
