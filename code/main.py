@@ -4010,7 +4010,8 @@ def pattern_matches(pattern: str, text: str, most_ways: float) -> "list[re.Match
     pieces = re.findall(PATTERN_PIECE, pattern)
     outline = "".join(piece[0] for piece in pieces)  # without the content of classes and escapes
     flags = "".join(piece for piece in pieces if piece.startswith("(?") and "<" not in piece)
-    require(not re.search(r"\(\?<?[=!]", outline), "a pattern that looks neither ahead nor back")
+    looks_around = "(?" in pieces and re.search(r"\(\?<?[=!]", pattern)
+    require(not looks_around, "a pattern that looks neither ahead nor back")
     repeats = sum(map(outline.count, "*+{"))
     ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
     ways <<= outline.count(")") if "|" in outline else 0

@@ -163,7 +163,7 @@ class Patterns(Values):
 
     def test_what_python_would_match_otherwise_is_left_open(self):
         self.check(r"""
-            regex("(?=a)a", "a")  ->  open
+            regex("(?=a)a", "a")  ->  error
             regex("a++", "a")  ->  open
             regex("a{,2}", "a")  ->  open
             regex("(a)\\1", "aa")  ->  open
