@@ -9520,6 +9520,7 @@ def implied_moves(config: Config, objects: Iterable[Address], kinds: Collection[
     """Return the moves between index 0 and no index that blocks of some kinds make by themselves.
 
     As in ImpliedMoveStatements of the real tools, a block makes none if a moved block names it.
+    Nor does a module whose objects are all in further modules, since the state does not list it.
     """
     _, causes = shared_graph(config)
     named: set[MoveEnd] = set()
@@ -9532,7 +9533,8 @@ def implied_moves(config: Config, objects: Iterable[Address], kinds: Collection[
             # To OpenTofu, the address of a resource names the instance of its module too.
             named.add((move.home + side.names[:-1], (SOME_KEY, *side.keys)[-2]))
     levels = {(address.names[:size], key): None for address in objects
-              for size, key in enumerate(address.keys, 1) if key in (None, 0)}
+              for size, key in enumerate(address.keys, 1) if key in (None, 0)
+              and not any(name.startswith("module.") for name in address.names[size:])}
     found = []
     for names, key in levels:
         block = causes.block_of(".".join(names))
@@ -12070,6 +12072,7 @@ def plan_read(plan: Plan, slot: Slot, waits: set[str], read: Read) -> None:
     if has_to_wait or not is_known(args):
         reason = "dependency_pending" if is_known(args) else "config_unknown"
         if plan.mode == "normal":
+            plan.uses_configured.add(address)
             plan.add(Change(address, resource.type, "read", "", None, attributes,
                             action_reason=f"read_because_{reason}", after_sensitive=sensitive))
     else:
@@ -12250,8 +12253,11 @@ def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
 
 def needs_in_plan(plan: Plan) -> list[Needs]:
     """Return the blocks that each object needs according to the configuration, and to the state."""
-    first = {address: plan.configured[without_keys(address)] for address in plan.uses_configured}
-    return [Needs("configured", first, plan.configured, PLANNED_USER_GONE),
+    configured = plan.configured
+    if plan.mode == "normal":  # only the state tells what has needed a deleted block
+        configured = within(configured, set(plan.stack.resources))
+    first = {address: configured[without_keys(address)] for address in plan.uses_configured}
+    return [Needs("configured", first, configured, PLANNED_USER_GONE),
             needs_in_state(plan.after_moves, plan.uses_stored)]
 
 
@@ -13463,7 +13469,6 @@ class Apply:
         self.state = plan.prior.copy()
         self.stored = plan.before_refresh  # what the state file holds
         self.needs: dict[str, tuple[str, ...]] = {}  # each resource's dependencies, for the state
-        self.cbd = effective_cbd(plan.stack, plan.configured)  # includes untargeted resources
         self.owners: dict[str, int] = {}  # the number of objects that manage each file path
         self.new_keys: dict[str, str] = {}  # the deposed keys assigned in this run, by address
         self.settled: set[str] = set()  # the nodes without a step that are already evaluated
@@ -13543,10 +13548,16 @@ class Apply:
     def keep(self, address: str, needs: Sequence[str]) -> None:
         """Record an object's dependencies and create_before_destroy, and change nothing else."""
         old = self.state.objects[address]
-        new = old._replace(dependencies=tuple(needs),
-                           create_before_destroy=without_keys(address) in self.cbd)
+        creates_first = without_keys(address) in self.plan.create_before_destroy
+        new = old._replace(dependencies=tuple(needs), create_before_destroy=creates_first)
         if new != old:
             self.state.put(new, address)
+
+    def lasting_needs(self, node: str) -> tuple[str, ...]:
+        """Return what a new or updated object needs. That is no block which this run deletes."""
+        blocks = self.plan.stack.resources
+        has_deleted = len(self.plan.configured) > len(blocks)
+        return tuple(filter(blocks.get, self.needs[node])) if has_deleted else self.needs[node]
 
     def weigh(self, node: str) -> float:
         """Estimate a step's duration in seconds: its sleep time, if known, plus a millisecond."""
@@ -13646,7 +13657,7 @@ class Apply:
             return None
         instance = Instance(
             change.type, change.after or {},
-            dependencies=() if verb == "read" else self.needs[node],
+            dependencies=() if verb == "read" else self.lasting_needs(node),
             create_before_destroy=verb != "read" and address in self.creating_first,
             sensitive=change.after_sensitive, extra=prior.extra if prior else None,
             provider=old.provider if old else provider_address(change.type, self.plan.host))

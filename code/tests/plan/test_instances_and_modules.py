@@ -76,6 +76,25 @@ class Order(Engine):
                      + thing("b", "input = terraform_data.a[1].id", block("lifecycle", "create_before_destroy = true")))
         self.assertEqual([None, True], [each.get("create_before_destroy") for each in self.state()["resources"][0]["instances"]])
 
+    def test_an_object_that_stays_does_not_inherit_it_from_a_block_that_is_no_target(self):
+        self.applied(thing("a") + thing("b", "input = terraform_data.a.id", block("lifecycle", "create_before_destroy = true")))
+        self.done("apply", "-target=terraform_data.a")
+        self.assertNotIn("create_before_destroy", self.state()["resources"][0]["instances"][0])
+
+    def test_a_new_object_does_not_need_a_block_that_leaves_the_module(self):
+        self.applied(call("m"), m=PAIR)
+        self.root(call("m") + thing("z", "depends_on = [module.m]"), m=thing("a"))
+        self.assertEqual("", self.waits())
+        self.done("apply")
+        self.assertEqual(["module.m.terraform_data.a"], self.state()["resources"][0]["instances"][0]["dependencies"])
+
+    def test_a_module_that_gains_count_moves_by_itself_only_with_an_object_of_its_own(self):
+        inner = block('module "n"', 'source = "../n"')
+        for own in ("", thing("own")):
+            self.applied(call("m"), m=inner + own, n=thing("a"))
+            self.root(call("m", "count = 1"))
+            self.assertEqual(not own, "delete module.m.module.n.a" in self.actions())
+
     def test_an_alias_of_a_provider_changes_nothing(self):
         self.applied(block('provider "local"', 'alias = "b"') + file("a", '"x"', "provider = local.b"))
         self.assertEqual("x", self.text("a.txt"))
@@ -116,6 +135,13 @@ class DataSources(Engine):
                             (call("m", "depends_on = [local_file.a]"), True), (call("m"), False)):
             self.root(file("a", '"new"') + block("locals", "name = local_file.a.filename") + text, m=READER)
             self.assertEqual(waits, "read " in self.actions(), text)
+
+    def test_with_create_before_destroy_the_old_object_stays_until_the_late_read_is_done(self):
+        text = (thing("a", "triggers_replace = %d", block("lifecycle", "create_before_destroy = true"))
+                + block("data.local_file.d", 'filename = "main.tf"', "depends_on = [terraform_data.a]"))
+        self.applied(text % 1)
+        self.root(text % 2)
+        self.assertIn("a (destroy)>data.local_file.d", self.waits())
 
     def test_a_late_one_sees_the_new_file_and_does_not_own_it(self):
         self.applied(file("a", '"new"') + block("data.local_file.d", "filename = local_file.a.filename")
