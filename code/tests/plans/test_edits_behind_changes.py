@@ -289,7 +289,7 @@ class WhatCannotBeComputed(Specs):
             uuidv5(var.x, «1¦2»)  ->  replace?
             var.x ? "a" : local.edited  ->  replace?
             «upper¦lower»(var.x)  ->  replace?
-            1 / «3¦7»  ->  replace?
+            bcrypt(«3¦7»)  ->  replace?
             join("", [for a in var.x : «upper¦lower»(a)])  ->  replace?""", self.action)
 
     def test_it_stays_if_they_all_do(self):
