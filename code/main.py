@@ -48,17 +48,19 @@ Contents (search for the name of a section; each uses only what stands above it,
            what is dangerous in a plan · leads · what a change destroys · what a plan changes ·
            where a changed value comes from · which edits explain a plan · causes in words · changes
            as answers list them
-  FORECAST how two values differ · values on both sides of a forecast · an open part · the forecast
-           · what a forecast leaves open · the root of a doubt · what a run reads
+  FORECAST how two values differ · values on both sides of a forecast · an open part ·
+           the forecast · what a forecast leaves open · the root of a doubt · what a run reads ·
+           edited values · whether a run meets an edit
   RACES    hidden dependencies · what exists together · two owners of one thing · findings on the
            order · suspects · reviewing directories
-  STACKS   Terragrunt units · files in git · fetching modules · where a state is kept · the settings
-           of a repository · snapshots · the order of many stacks · two revisions · the files that
-           differ · binding files of variables to a stack · a run and its state · the environments
-           of a stack · the runs of a change · the runs that a change touches · the outputs that a
-           stack reads · one run in two revisions · assumptions about one stack · one stack in two
-           revisions · what is open between stacks · assumptions about the cloud and the pipeline ·
-           the ledger · choosing an environment · comparing two snapshots
+  STACKS   Terragrunt units · files in git · fetching modules · where a state is kept ·
+           the settings of a repository · snapshots · the order of many stacks · two revisions ·
+           the files that differ · binding files of variables to a stack · a run and its state ·
+           the environments of a stack · the runs of a change · the runs that a change touches ·
+           the outputs that a stack reads · one run in two revisions · assumptions about one stack ·
+           one stack in two revisions · other ways to run a stack · what is open between stacks ·
+           assumptions about the cloud and the pipeline · the ledger · choosing an environment ·
+           comparing two snapshots
   LOGS     the log of an apply · what decided how long an apply took · what an edge costs ·
            what an error says · what a failed apply left · why a step has failed
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
@@ -1124,6 +1126,8 @@ def tree_of(written: Value) -> Expression:
             return template_tree(written)
         except SyntaxProblem:
             return Expression("invalid", written)
+    if isinstance(written, Expression):
+        return written
     return Expression("written" if isinstance(written, COLLECTIONS) else "literal", written)
 
 
@@ -15029,6 +15033,7 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
     return inputs
 
 
+@cached_for_one_command  # each trial of a run has the same
 def planned_configuration(config: Config, tool: Tool = ANY_TOOL) -> PlannedConfig:
     """Return the graph of a configuration, with extra nodes for instances such as aws_x.y[0]."""
     deps, causes = shared_graph(config)
@@ -18088,13 +18093,13 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE, sets_only_tags
 #   what it reads: reads_of, note_mentions
-#   what is open:  blind_spots, other_majors, gets_values_from_outside, forecast_with,
-#                  missing_releases, unknown_losses, NotCompared, OpenKind, Remedy,
-#                  possible_losses, feeding_calls, WantedInput, inputs_behind,
-#                  remote_calls, WorstCase, sure_errors, is_for_callers, any_values,
+#   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in, DROPPED
+#   what is open:  blind_spots, other_majors, gets_values_from_outside, missing_releases,
+#                  unknown_losses, NotCompared, OpenKind, Remedy, possible_losses, feeding_calls,
+#                  WantedInput, inputs_behind, remote_calls, WorstCase, is_for_callers, any_values,
 #                  left_at_default, Assumption, bodies_of, arguments_of, values_of_choosers,
 #                  TracingInstance, is_refreshed, is_refused, account_of_role, all_at_stake,
-#                  with_values
+#                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -19265,6 +19270,12 @@ def written_forms(root: ModuleInstance) -> dict[str, tuple[str, ...]]:
             for node, texts in found.items()}
 
 
+@cached_for_one_command
+def users_in(config: Config) -> Deps:
+    """Return what refers to each node of a stack."""
+    return invert(shared_graph(config)[0])
+
+
 def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -> set[str]:
     """Return the nodes that are written differently, or that may read a changed data file."""
     then = written_forms(old)
@@ -19345,7 +19356,7 @@ class Forecast:
         self.arrivals = {end: self.objects[start] for start, end in self.moved.items()}
         # Each block that old objects end in, with whether their keys are unknown.
         self.old_keys = {(end.block, SOME_KEY in end.keys) for end in self.moved.values()}
-        self.affected = edited.union(*(reachable(invert(shared_graph(config)[0]), *edited)
+        self.affected = edited.union(*(reachable(users_in(config), *edited)
                                        for config in (old, new)))
 
     def releases_of(self, kind: str) -> str:
@@ -19765,9 +19776,9 @@ class WorstCase:
     def __init__(self, forecast: Forecast, plan: RealPlan) -> None:
         self.forecast = forecast
         self.plan = plan
-        self.needed_by = cache(lambda: invert(shared_graph(forecast.new.config)[0]))
+        self.needed_by = users_in(forecast.new.config)
         self.unvouched = {each.block for each in plan.changes if forecast.may_replace_unseen(each)}
-        if self.unvouched and any(map(self.matters, reachable(self.needed_by(), *self.unvouched))):
+        if self.unvouched and any(map(self.matters, reachable(self.needed_by, *self.unvouched))):
             sides = forecast.old, forecast.new
             self.forecast = Forecast(sides[0].config, sides[1].config,
                                      [side.inputs for side in sides], forecast.tool,
@@ -19792,7 +19803,7 @@ class WorstCase:
 
     def stakes_of(self, *blocks: str) -> tuple[str, ...]:
         """Return what is lost if the doubts about some blocks come true, those blocks first."""
-        behind = reachable(self.needed_by(), *self.unvouched.intersection(blocks)) if (
+        behind = reachable(self.needed_by, *self.unvouched.intersection(blocks)) if (
             self.losers and not self.unvouched.isdisjoint(blocks)) else set()
         return (*sorted(self.losers.intersection(blocks)),
                 *sorted(self.losers.intersection(behind).difference(blocks)))
@@ -19985,10 +19996,14 @@ def lost_providers(forecast: Forecast) -> list[Diagnostic]:
     return list(found.values())
 
 
+def was_never_run(forecast: Forecast) -> bool:
+    """Return whether the old side is sure to fail with its inputs. A missing file may be built."""
+    return any(fault.error for fault in forecast.old_errors.values())
+
+
 def errors_of_forecast(forecast: Forecast) -> list[Diagnostic]:
     """Return the errors that stop a plan of the new side, with the inputs of a forecast."""
-    # If the old side fails too, the stack is not run with these inputs.
-    if any(fault.error for fault in forecast.old_errors.values()):
+    if was_never_run(forecast):
         return []
     _, causes = shared_graph(forecast.new.config)
     found = list(filter(None, map(error_of_fault, new_faults(forecast))))
@@ -20014,19 +20029,16 @@ def depends_on_text(config: Config, node: str, pattern: str) -> bool:
     return any(re.search(pattern, str(block.body)) for block in blocks if block)
 
 
+DROPPED = Expression("dropped")  # in place of a value, this leaves it out
+
+
 def with_values(inputs: Inputs, values: Document) -> Inputs:
-    """Return a copy of some inputs in which some variables have other values."""
+    """Return a copy of some inputs in which some variables have other values, or none."""
     from copy import copy
     other = copy(inputs)
-    other.variables = {**inputs.variables, **{name: Given(values[name], "") for name in values}}
+    given = {**inputs.variables, **{name: Given(values[name], "") for name in values}}
+    other.variables = {name: each for name, each in given.items() if each.value is not DROPPED}
     return other
-
-
-def forecast_with(forecast: Forecast, values: Document) -> Forecast:
-    """Return a forecast of the same two sides, in which some variables have other values."""
-    inputs = [with_values(side.inputs, values) for side in (forecast.old, forecast.new)]
-    return Forecast(forecast.old.config, forecast.new.config, inputs, forecast.tool,
-                    forecast.has_new_data)
 
 
 def any_values(variables: Iterable[Block]) -> Document:
@@ -20042,27 +20054,16 @@ def left_at_default(root: ModuleInstance) -> list[Block]:
         if "default" in each.body and each.name not in root.inputs.variables]
 
 
-def sure_errors(forecast: Forecast) -> list[Diagnostic]:
-    """Return the errors that a change brings, and that follow from the files alone."""
+def errors_for_any_inputs(forecast: Forecast) -> list[Diagnostic]:
+    """Return the errors that a change brings with its moved blocks and with its providers."""
     old = forecast.old.config
     new = forecast.new.config
-    found = errors_of_forecast(forecast)
-    # Whoever gives a stack values may override any default, and an empty text or a secret is there
-    # to be overridden. So an error must not need those.
-    is_open = gets_values_from_outside(new) or is_for_callers(new)
-    opened = any_values(each for each in left_at_default(forecast.new)
-                        if is_open or each.body["default"] == "" or is_set(each, "sensitive"))
-    if found and opened:
-        other = forecast_with(forecast, opened)
-        other.plan()
-        found = errors_of_forecast(other)
     # The real tools pass over some rival moves that lead through a module, so those stay a doubt.
     known = {each.address for each in refused_addresses(old)}
     moves = [move for move in moves_in(new) if len(move.home + move.old.names + move.new.names) > 2]
     known.update(".".join([*each.home, str(side)]) for each in moves for side in each[1:])
-    found += [each for each in refused_addresses(new) if each.address not in known]
-    found += lost_providers(forecast)
-    return placed(found, new.sources)
+    return [*(each for each in refused_addresses(new) if each.address not in known),
+            *lost_providers(forecast)]
 
 
 def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
@@ -20436,9 +20437,9 @@ def possible_losses(forecast: Forecast, plan: RealPlan, worst: WorstCase) -> Ite
             yield part._replace(stakes=worst.stakes_of(block))
 
 
-def values_of_choosers(forecast: Forecast) -> dict[str, list[str]]:
+def values_of_choosers(forecast: Forecast, plan: RealPlan) -> dict[str, list[str]]:
     """Map each unknown input that decides a change to the values that the files know for it."""
-    unsure = unsure_changes(forecast.plan())
+    unsure = unsure_changes(plan)
     found: dict[str, dict[str, None]] = {}
     for block in unsure:
         for name, values in DoubtRoots(forecast, unsure, block).tried.items():
@@ -20626,12 +20627,412 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
     return set(files.reads)
 
 
+# --- edited values --------------------------------------------------------------------
+# { dev = "a", prod = "b" } becomes { dev = "a", prod = "c" }  ->  ValueEdit(local.names, ("prod",))
+#
+# A run can read a file and never meet the value that was edited, as when it chooses another row.
+# So each edit is found by itself, and comes with another value that can stand in its place.
+
+NO_VALUES = ("//", "description", "depends_on", "lifecycle", "validation", "precondition",
+             "sensitive", "deprecated", *AFTER_THE_PLAN)  # these reach no argument of an object
+OF_WHOLE_BLOCK = ("source", "version", "provider", "providers")  # these count for each instance
+MOST_COMPARED_LINES = 20_000  # in a longer data file, all that has changed counts as one edit
+
+
+class ValueEdit(NamedTuple):
+    """One edited value, on the side of a forecast that has it."""
+
+    key: tuple[Any, ...]  # it is the same in each run and each stack that has this edit
+    place: str  # the file and the line
+    is_new: bool  # False if only the old revision has the value
+    nodes: frozenset[str]  # the blocks that get the value first
+    block: Block | None = None
+    other: Callable[[], Block] | None = None  # makes the block with the other value
+    file: str = ""  # if the edit is in a file that a function reads, its full path
+    other_text: Callable[[], str] | None = None
+    is_input: bool = False  # whether it is in what a root variable is given
+
+
+def parsed_part(part: Value) -> Value:
+    """Return a part of a block, with a tree in place of a template or of a plain value."""
+    return part if isinstance(part, (dict, list, Expression)) else tree_of(part)
+
+
+def inner_parts(part: Value) -> dict[Value, Value]:
+    """Return what a list, an object or an expression consists of, by the step to each."""
+    items = part.parts if isinstance(part, Expression) else part
+    steps = items if isinstance(items, dict) else range(len(items))
+    return {step: parsed_part(items[step]) for step in steps}
+
+
+def head_of_part(part: Value) -> tuple[str, Any]:
+    """Return all that makes a part what it is, except for its inner parts."""
+    if not isinstance(part, Expression):
+        return "object" if isinstance(part, dict) else "tuple", "written"
+    if part.kind == "literal":
+        return part.kind, value_symbol(part.value)
+    return part.kind, part.value.whole if isinstance(part.value, Reference) else part.value
+
+
+def form_of_part(part: Value) -> Any:
+    """Return something hashable that two parts share if they differ only in their layout."""
+    inner = inner_parts(part)
+    return head_of_part(part), frozenset(zip(inner, map(form_of_part, inner.values())))
+
+
+def counterparts(part: Value, other: Value) -> dict[Value, Value]:
+    """Pair the steps into two parts of one kind: by key, else by position, else by content."""
+    mine, theirs = inner_parts(part), inner_parts(other)
+    if isinstance(part, Expression) and part.kind == "object":
+        keys = {form_of_part(theirs[at]): at for at in range(0, len(theirs), 2)}
+        return {at: keys[key] + at % 2 for at in mine
+                if (key := form_of_part(mine[at - at % 2])) in keys}
+    if isinstance(part, dict) or len(mine) == len(theirs):
+        return {step: step for step in mine if step in theirs}
+    alike = grouped(theirs, lambda step: form_of_part(theirs[step]))
+    return {step: rest.pop() for step in mine if (rest := alike.get(form_of_part(mine[step])))}
+
+
+def altered_leaves(part: Value, path: Path) -> Iterator[tuple[Path, Value]]:
+    """Yield each literal and reference in a part, with an expression for another value."""
+    inner = inner_parts(part)
+    if not inner and getattr(part, "kind", "") != "element":
+        yield path, Expression("altered", part)
+    for step, each in inner.items():
+        yield from altered_leaves(each, (*path, step))
+
+
+def edited_parts(part: Value, other: Value, path: Path,
+                 is_new: bool) -> Iterator[tuple[Path, Value]]:
+    """Yield the smallest parts of one revision that the other lacks, each with another value.
+
+    1. For a literal that takes the place of another, that is the old one.
+    2. A row, an element or an argument that only one side has is left out.
+    3. In all else that is written anew, each literal and each reference is an edit.
+    """
+    (kind, own), (other_kind, theirs) = head_of_part(part), head_of_part(other)
+    if (kind, own) != (other_kind, theirs):
+        if not kind == other_kind == "literal":
+            yield from altered_leaves(part, path)
+        elif is_new:
+            yield path, other
+        return
+    pairs = counterparts(part, other)
+    others = inner_parts(other)
+    for step, each in inner_parts(part).items():
+        if step in pairs:
+            yield from edited_parts(each, others[pairs[step]], (*path, step), is_new)
+            continue
+        if kind in ("object", "tuple"):
+            yield (*path, step), DROPPED
+        yield from altered_leaves(each, (*path, step))
+
+
+def with_part(whole: Value, path: Path, other: Value) -> Value:
+    """Return a body or a part of it, with another value at a path."""
+    if not path:
+        return other
+    whole = parsed_part(whole)
+    step = path[0]
+    inner = whole.parts if isinstance(whole, Expression) else whole
+    items = dict(inner) if isinstance(inner, dict) else dict(enumerate(inner))
+    items[step] = with_part(items[step], path[1:], other)
+    if items[step] is DROPPED:
+        has_key = isinstance(whole, Expression) and whole.kind == "object"
+        for each in (step - step % 2, step - step % 2 + 1) if has_key else (step,):
+            del items[each]
+    if isinstance(whole, Expression):  # without its text, it is not taken for what was written
+        value = None if whole.kind == "splat" else whole.value
+        return Expression(whole.kind, value, tuple(items.values()))
+    if isinstance(whole, dict):
+        return items
+    made: list[Value] = NestedBlocks() if isinstance(whole, NestedBlocks) else []
+    made += items.values()
+    return made
+
+
+def block_with_part(block: Block, path: Path, other: Value) -> Block:
+    """Return a block with another value at a path."""
+    return block._replace(body=with_part(block.body, path, other))
+
+
+def is_in_each_object(block: Block, path: Path) -> bool:
+    """Return whether each object of a block gets a part, because nothing on the way chooses."""
+    if path[0] in OF_WHOLE_BLOCK:
+        return block.kind in ("module", *RESOURCES)
+    if block.kind != "resource" or path[0] in ("count", "for_each") or "dynamic" in path:
+        return False
+    part: Value = block.body
+    for step in path:
+        kind, name = head_of_part(part)
+        if kind not in ("object", "tuple", "template") and name != "jsonencode":
+            return False
+        part = inner_parts(part)[step]
+    return True
+
+
+def values_in(block: Block | None) -> Body:
+    """Return the arguments of a block that can reach an object."""
+    if not block or block.kind == "local":
+        return block.body if block else {}
+    found = {name: written for name, written in block.body.items() if name not in NO_VALUES
+             or name == "description" and block.kind not in ("variable", "output")}
+    if "enabled" in repetition_of(block):
+        found["lifecycle"] = block.body["lifecycle"]
+    return found
+
+
+def edits_in_block(side: ForecastInstance, node: str, block: Block,
+                   other: Block | None) -> Iterator[ValueEdit]:
+    """Yield the edits in one side of a block. Those that each of its objects gets count as one."""
+    deps, _ = shared_graph(side.config)
+    file = path_in(side.inputs.files.directory, block.spot.file)
+    is_new = side.is_new_side
+
+    def edit(path: Path, changed: Callable[[], Block] | None, how: str = "") -> ValueEdit:
+        variable = f"{node}.var.{path[0]}" if path and changed else ""
+        nodes = {variable if variable in deps else node}
+        if block.kind == "module" and node in nodes:
+            nodes |= {each for each in deps if each.startswith(f"{node}.")}
+        line = side.config.line_of(spot_inside(block, path))
+        return ValueEdit((file, block.address, changed and path, how, is_new), line, is_new,
+                         frozenset(nodes), block, changed)
+    if not other and block.kind in ("resource", "module"):
+        yield from () if is_new else [edit((), None)]  # a new block has nothing to lose
+        return
+    if not other and not is_new:  # what has used it is edited too
+        return
+    mine, theirs = values_in(block), values_in(other)
+    if block.kind == "variable":  # a type is no value, but it may have defaults in it
+        types = [each.pop("type", "any") for each in (mine, theirs)]
+        if other and is_new and types[0] != types[1]:
+            yield edit(("type",), partial(block._replace, body={**block.body, "type": types[1]}))
+    for path, value in edited_parts(mine, theirs, (), is_new):
+        is_whole = is_in_each_object(block, path)
+        yield edit(path, None) if is_whole else (
+            edit(path, partial(block_with_part, block, path, value), value.kind))
+
+
+def edits_in_input(side: ForecastInstance, other: ForecastInstance,
+                   variable: Block) -> Iterator[ValueEdit]:
+    """Yield the edits in what a root variable is given, as if that were its default."""
+    def as_written(root: ForecastInstance) -> Body:
+        block = root.config.blocks.get(variable.address)
+        value = wholly_unmarked(root.value_of(block)) if block else None
+        return {"default": with_texts(value, lambda text: re.sub(r"([$%])\{", r"\1\1{", text))}
+    given = side.inputs.variables.get(variable.name)
+    if not (given and given.source):
+        return
+    mine = as_written(side)
+    stand_in = variable._replace(body={**variable.body, **mine})
+    file = path_in(side.inputs.directory, given.source)
+    for path, value in edited_parts(mine, as_written(other), (), side.is_new_side):
+        yield ValueEdit((file, variable.address, path, value.kind, side.is_new_side),
+                        side.inputs.place(variable.name, path[1:]), side.is_new_side,
+                        frozenset([variable.address]), variable,
+                        partial(block_with_part, stand_in, path, value), is_input=True)
+
+
+@cached_for_one_command
+def edits_in_text(then: str, now: str) -> list[tuple[int, Callable[[], str]]]:
+    """Return the line of each edit in a data file, with what makes the text without that edit."""
+    import difflib
+    old, new = (re.split(r"(?<=[\n,])", text) for text in (then, now))  # a line may hold many rows
+    hunks: Iterable[tuple[str, int, int, int, int]] = [("replace", 0, len(old), 0, len(new))]
+    if len(old) + len(new) <= MOST_COMPARED_LINES:
+        hunks = difflib.SequenceMatcher(None, old, new).get_opcodes()
+
+    def without(was: list[str], start: int, end: int) -> str:
+        return "".join([*new[:start], *was, *new[end:]])
+    lines = [*accumulate((piece.count("\n") for piece in new), initial=1)]
+    found: list[tuple[int, Callable[[], str]]] = []
+    for _, first, last, start, end in hunks:
+        if last - first != end - start:
+            found.append((lines[start], partial(without, old[first:last], start, end)))
+            continue
+        found += [(lines[at], partial(without, [was], at, at + 1))
+                  for at, was in enumerate(old[first:last], start) if was != new[at]]
+    return found
+
+
+def value_edits(forecast: Forecast, texts: Mapping[str, tuple[str, str]]) -> Iterator[ValueEdit]:
+    """Yield each edited value of a run. ``texts`` has both sides of the data files that it reads.
+
+    Of a remote module, the edit is its release, and not all that differs in its files.
+    """
+    old, new = forecast.old, forecast.new
+    then, now = (shared_graph(side.config)[1] for side in (old, new))
+    names = {node: moved_block(node, forecast.moves) if forecast.moves else node
+             for node in sorted(forecast.edited) if then.block_of(node)}
+    pairs = [*names.items(), *(("", node) for node in sorted(forecast.edited - {*names.values()}))]
+    for was, node in pairs:
+        former, block = then.block_of(was), now.block_of(node)
+        is_edited = not (former and block) or str(former.body) != str(block.body)
+        for side, name, mine, other in ((old, was, former, block), (new, node, block, former)):
+            if mine and is_edited and not is_downloaded(mine.spot) and mine.kind != "check":
+                yield from edits_in_block(side, name, mine, other)
+            if mine and name.startswith("var."):
+                yield from edits_in_input(side, new if side is old else old, mine)
+    readers = frozenset(node for node, forms in written_forms(new).items()
+                        if any(has_match(FILE_CALL, text) for text in forms)) if texts else None
+    for file, versions in texts.items():
+        name = new.config.shown(os.path.relpath(file, new.inputs.files.directory))
+        for number, (line, text) in enumerate(edits_in_text(*versions)):
+            yield ValueEdit((file, number), f"{name}:{line}", True, readers or frozenset(),
+                            file=file, other_text=text)
+
+
+# --- whether a run meets an edit ------------------------------------------------------
+# With another value in the row "prod", no object of the run for "dev" differs  ->  it is not met
+
+
+def altered(value: Value) -> Value:
+    """Return a value that differs from another in each of its parts, and mostly has its type."""
+    value = unmarked(value)
+    if isinstance(value, dict):
+        return {key: altered(item) for key, item in value.items()} or {"x": "x"}
+    if isinstance(value, list):
+        return collection_like(value, map(altered, value)) or ["x"]
+    if isinstance(value, Unknown):
+        return unknown_from("altered", [value])
+    if isinstance(value, bool):
+        return not value
+    return value + 1 if isinstance(value, (int, Decimal)) else f"{value or ''}x"
+
+
+class ProbeInstance(TracingInstance):
+    """Evaluates a module with another value in the place of one edit.
+
+    All that the edit cannot reach comes from ``plain``, the same module as it is written.
+    """
+
+    edit: ValueEdit
+    other: Block | None
+    reached: AbstractSet[str]
+    plain: ModuleInstance | None
+
+    def child(self, call: Block, key: Value) -> ModuleInstance | None:
+        """Return an instance of a called module, for the same edit."""
+        child = super().child(call, key)
+        if isinstance(child, ProbeInstance):
+            child.edit, child.other, child.reached = self.edit, self.other, self.reached
+            child.plain = self.plain and self.plain.child(call, key)
+        return child
+
+    def probed(self, block: Block) -> Block:
+        """Return a block, or what takes its place."""
+        return self.other if self.other and block is self.edit.block else block
+
+    def value_of(self, block: Block) -> Value:
+        """Return the value of a block, which is computed anew only if the edit reaches it."""
+        if self.plain and without_keys(self.prefix) + block.address not in self.reached:
+            return self.plain.value_of(block)
+        return super().value_of(block)
+
+    def argument(self, block: Block, path: Path, key: Value = None) -> Value:
+        """Return the value of an argument."""
+        return super().argument(self.probed(block), path, key)
+
+    def computed_arguments(self, block: Block, key: Value) -> Document:
+        """Return the arguments of an object."""
+        return super().computed_arguments(self.probed(block), key)
+
+    def variable(self, block: Block) -> Value:
+        """Return the value of a variable. Its other default is an expression, also in JSON."""
+        other = self.probed(block)
+        return super().variable(block if other is block else other._replace(spot=Spot("")))
+
+    def evaluate(self, value: Value, path: Path = (), bound: Bound = UNBOUND) -> Value:
+        """Evaluate a part of a block, in which the other value stands as a tree."""
+        if isinstance(value, Expression):
+            return self.compute(value, bound)
+        return super().evaluate(value, path, bound)
+
+    def compute_altered(self, node: Expression, bound: Bound) -> Value:
+        """Return another value than a literal or a reference has."""
+        return altered(self.evaluate(node.value, (), bound))
+
+    def compute_for(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a "for". What others have kept of it is from the real file."""
+        return self.loop_value(node, bound) if self.edit.file else super().compute_for(node, bound)
+
+    def apply(self, name: str, values: list[Value]) -> Value:
+        """Call a function. file() reads the edited file without that edit."""
+        if name == "file" and self.edit.other_text and values and isinstance(values[0], str):
+            with suppress(NotComputed):
+                if self.inputs.files.path(values[0]) == self.edit.file:
+                    return self.edit.other_text()
+        return super().apply(name, values)
+
+
+@cached_for_one_command
+def reach_of(config: Config, nodes: frozenset[str]) -> set[str]:
+    """Return some nodes, and all that refers to them in any number of steps."""
+    return reachable(users_in(config), *nodes) | nodes
+
+
+def ends_of_edit(config: Config, edit: ValueEdit) -> list[str]:
+    """Return where an edit would show: in objects and providers, or else in outputs.
+
+    An output counts only then, since one that lists a whole table says nothing about its objects.
+    """
+    deps, causes = shared_graph(config)
+    is_handed_on = edit.other or edit.file
+    reached = (reach_of(config, edit.nodes) if is_handed_on else edit.nodes) & deps.keys()
+    objects = [node for node in reached if node in causes.missing or "provider." in node
+               or is_resource(node) and not is_data(node)]
+    ends = objects or [node for node in reached if node.startswith("output.")]
+    return sorted(ends, key=lambda node: (node not in edit.nodes, deps[node].isdisjoint(edit.nodes),
+                                          node))  # the nearest is the likeliest to differ
+
+
+def sign_of_block(root: ModuleInstance, node: str) -> Value:
+    """Return a text that changes with the instances of a block and with their arguments."""
+    def sign() -> str:
+        return value_symbol([[str(address), open_switches(body), arguments_of(body)]
+                             for address, body in bodies_of(root, node).items()])
+    root.work.steps = max(root.work.steps, MAX_STEPS)
+    return value_or_unknown(node, sign)
+
+
+class EditProbe:
+    """Tells which edits a stack meets with some inputs, and where."""
+
+    def __init__(self, old: ModuleInstance, new: ModuleInstance) -> None:
+        self.sides = {is_new: TracingInstance(side.config, side.inputs)
+                      for is_new, side in ((False, old), (True, new))}
+        self.plain_sign = cache(sign_of_block)
+
+    def root_for(self, edit: ValueEdit) -> ProbeInstance:
+        """Return the side that has an edit, with the other value in its place."""
+        plain = self.sides[edit.is_new]
+        unset = {edit.block.name: DROPPED} if edit.block and edit.is_input else {}
+        root = ProbeInstance(plain.config, with_values(plain.inputs, unset))
+        root.edit = edit
+        root.other = edit.other() if edit.other else None
+        root.reached = reach_of(plain.config, edit.nodes)
+        root.plain = plain
+        return root
+
+    def blocks_that_meet(self, edit: ValueEdit, if_unsure: bool = False) -> Iterator[str]:
+        """Yield the blocks that would differ if the edited value were another."""
+        plain = self.sides[edit.is_new]
+        root = self.root_for(edit) if edit.other or edit.file else None
+        for node in ends_of_edit(plain.config, edit):
+            if not root:
+                yield from [node] if bodies_of(plain, node) else []
+                continue
+            signs = self.plain_sign(plain, node), sign_of_block(root, node)
+            if signs[0] != signs[1] if is_known([*signs]) else if_unsure:
+                yield node
+
+
 # === RACES ============================================================================
 # Finds what may run too early, and all else that "review" says of a configuration as it stands.
 # Other parts use only these names:
-#   a review:      Reviewed, review_config, merged_reviews, standing_in, reviewed_root,
-#                  reading_errors, FIRST_APPLY, owners_by_values, file_and_line, IgnoreComments,
-#                  AcceptedLoss, accepted_losses, RunNames
+#   a review:      Reviewed, review_config, merged_reviews, standing_in, reading_errors,
+#                  FIRST_APPLY, owners_by_values, file_and_line, IgnoreComments, AcceptedLoss,
+#                  accepted_losses, RunNames
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, Gap, BY_NAME, depends_on, way_to_close, Missing, race_message
 #   guesses:       Suspect, Suspicion, Clue, suspects_of, own_name, calls_an_api, MOST_GUESSES,
@@ -26895,12 +27296,21 @@ class StackPair(NamedTuple):
         return self.sureness >= Sureness.POSSIBLE
 
 
+class OtherValues:
+    """Other values for some variables, with which a stack may be run although no file says so."""
+
+    def __init__(self, values: Document, old_values: Document | None = None) -> None:
+        self.values = values
+        self.old_values = values if old_values is None else old_values
+
+
 class Run(NamedTuple):
     """A stack in one of its environments, before and after a change."""
 
     revisions: Revisions
     pair: StackPair
     environment: EnvironmentPair
+    trial: OtherValues | None = None
 
     @property
     def old(self) -> RunSide | None:
@@ -26924,7 +27334,8 @@ class Run(NamedTuple):
     @property
     def sureness(self) -> Sureness:
         """That of its stack or that of its environment, whichever is less."""
-        return max(self.pair.sureness, self.environment.sureness)
+        own = Sureness.POSSIBLE if self.trial else Sureness.KNOWN
+        return max(self.pair.sureness, self.environment.sureness, own)
 
     @property
     def is_possible(self) -> bool:
@@ -27427,6 +27838,11 @@ class Observer:
         return not is_in_place and self.takers[pair.former] > 1
 
 
+# Some questions need only these two steps, and a hook asks twice, so each is taken only once.
+listed_runs = cached_for_one_command(RunListing)
+observed_runs = cached_for_one_command(Observer)
+
+
 def chosen_reads(stack: str, environment: Environment) -> set[PathRead]:
     """Return the files of variables of an environment as reads."""
     return {PathRead(path_in(stack, name), Access.VARIABLES)
@@ -27817,15 +28233,19 @@ class SideLoader:
             reads[run.old], reads[run.new] = without_one_sided(both, sides)
         return observer.touches_among(run, reads)
 
-    def forecast(self, sides: Sides, touches: Sequence[Touch]) -> Forecast:
+    def forecast(self, sides: Sides, touches: Sequence[Touch],
+                 trial: OtherValues | None) -> Forecast:
         """Return the forecast for two sides, which has not compared anything yet."""
         old, new = sides
         has_moved = self.pair.former not in ("", self.revisions.in_old(self.pair.stack))
         has_new_data = has_moved or any(
             each.is_on_the_way or each.access not in (Access.ROOT, Access.MODULE)
             for each in touches)
-        return Forecast(old, new, (old.inputs, new.inputs), tool_of(lock_file_of(new).text),
-                        has_new_data)
+        inputs = old.inputs, new.inputs
+        if trial:
+            inputs = (with_values(old.inputs, trial.old_values),
+                      with_values(new.inputs, trial.values))
+        return Forecast(old, new, inputs, tool_of(lock_file_of(new).text), has_new_data)
 
     def predecessor(self, sides: Sides) -> Config:
         """Return the old files, whose problems are not the fault of this change."""
@@ -27883,6 +28303,7 @@ class Outcome(NamedTuple):
     feeders: frozenset[str] = frozenset()  # the missing modules whose outputs would end a doubt
     losers: frozenset[str] = frozenset()  # the blocks that lose something in the worst case
     forecast: Forecast | None = None
+    own_plan: RealPlan = RealPlan([])  # as the forecast has it, without the doubts about the run
 
     @property
     def unsure_losses(self) -> tuple[str, ...]:
@@ -27925,8 +28346,8 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
 def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]) -> Outcome:
     """Make the forecast of one run, and list what it leaves open."""
     # 1. The forecast takes it for granted that the old side is what the state holds.
-    forecast = loader.forecast(sides, touches)
-    plan = forecast.plan()
+    forecast = loader.forecast(sides, touches, run.trial)
+    plan = own_plan = forecast.plan()
     names = loader.names_of(run.environment)
     worst = weighed(forecast, plan, names)
     losses = list(possible_losses(forecast, plan, worst))
@@ -27940,7 +28361,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     plan = with_doubts_behind(plan, forecast, [each.address for each in untold])
     # 3. A module's callers choose its values, so the blocks that are off by default count too.
     if not run.is_possible and is_for_callers(sides.old) and has_switches(sides.old):
-        plan = plan._replace(dormant=dormant_changes(forecast, plan))
+        plan = plan._replace(dormant=dormant_changes(loader, run, sides, touches, plan))
     # 4. All that we could not tell on the way is open.
     parts = [*filter(None, [run.environment.doubt]), *unreadable_inputs(sides, touches),
              *other_tool, *untold, *blind_spots(forecast, plan, worst), *losses]
@@ -27951,14 +28372,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     if sides.old.sources and sides.new.sources:
         parts += [*hidden_reads(loader, run, sides, touches), *unknown_settings(loader, run),
                   *other_state(run), *other_majors(forecast)]
-        # If a real plan is needed anyway, that shows what is behind the switches too.
-        needs_plan = not run.is_possible and any(
-            each.is_risk and each.fix is Remedy.PLAN and not each.wanted for each in losses)
         outputs = frozenset(changed_outputs(worst.forecast, worst.plan))
-        if gets_values_from_outside(sides.old) and not needs_plan:
-            more_parts, more_outputs = behind_switches(forecast, plan, worst.losers, names)
-            parts += more_parts
-            outputs |= more_outputs
     # 6. An error is the change's own if the run is sure to be made as we have compared it.
     is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
     errors = errors_of_run(loader, run, forecast, touches) if is_as_compared else []
@@ -27973,71 +28387,31 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
                  for each in parts if each.kind is not OpenKind.POSSIBLE_LOSS]
     change = AskedChange(plan, planned_configuration(sides.new, plan.tool), sides.old)
     return Outcome(run, touches, parts, change, outputs, errors, frozenset(feeders),
-                   frozenset(worst.losers), forecast)
+                   frozenset(worst.losers), forecast, own_plan)
 
 
 def errors_of_run(loader: SideLoader, run: Run, forecast: Forecast,
                   touches: list[Touch]) -> list[Diagnostic]:
-    """Return the errors that a run is sure to have. A default of get_env() may be overridden."""
-    errors = sure_errors(forecast)
-    units = loader.units_in(run.environment)
-    if errors and not run.environment.is_declared and any(
-            unit and unit.environment.assumed for unit in units):
+    """Return the errors that a run is sure to have, even if the pipeline overrides its defaults."""
+    sides = Sides(forecast.old.config, forecast.new.config)
+    errors = errors_of_forecast(forecast)
+    # 1. Whoever gives a stack values may override any default, and an empty text or a secret is
+    #    there to be overridden.
+    is_open = gets_values_from_outside(sides.new) or is_for_callers(sides.new)
+    opened = any_values(each for each in left_at_default(forecast.new)
+                        if is_open or each.body["default"] == "" or is_set(each, "sensitive"))
+    # 2. So is a default of get_env().
+    environment = run.environment
+    if errors and not environment.is_declared and any(
+            unit and unit.environment.assumed for unit in loader.units_in(environment)):
         old, new = (side and side._replace(is_any=True)
-                    for side in (run.environment.old, run.environment.new))
-        other = loader.forecast(loader.sides(run.environment._replace(old=old, new=new)), touches)
-        other.plan()
-        errors = sure_errors(other)
-    return errors
-
-
-def is_off(variable: Block) -> bool:
-    """Return whether a variable has a default such as false, 0, null or an empty collection."""
-    return not unmarked(constant_value(variable.body["default"]))
-
-
-def defaults_that_matter(forecast: Forecast) -> dict[str, set[str]]:
-    """Map each variable that is left at its default, and may meet the edit, to what it reaches."""
-    needed_by = invert(shared_graph(forecast.old.config)[0])
-    kept = {each.name for each in left_at_default(forecast.new)}
-    behind = {each.address: reachable(needed_by, each.address)
-              for each in left_at_default(forecast.old) if each.name in kept}
-    return {name: nodes for name, nodes in behind.items() if not nodes.isdisjoint(forecast.affected)}
-
-
-def behind_switches(forecast: Forecast, plan: RealPlan, losers: AbstractSet[str],
-                    run: RunNames) -> tuple[list[NotCompared], set[str]]:
-    """Return what may be lost where a variable is set that is off by default, and the outputs.
-
-    A second forecast finds that, in which those variables are not known.
-    """
-    behind = defaults_that_matter(forecast)
-    variables = forecast.old.config.blocks
-    switches = [name for name in behind if is_off(variables[name])]
-    if not switches:
-        return [], set()
-    opened = any_values(variables[name] for name in switches)
-    switched = forecast_with(forecast, opened)
-    possible = switched.plan()
-    worst = weighed(switched, possible, run)
-    told = {each.block for each in plan.changes if each.action.destroys}
-    changed = {each.block for each in plan.changes if each.action is not Action.NO_OP}
-    new_losers = worst.losers - losers
-    parts = []
-    for change in possible.changes:
-        is_open = change.action is Action.UNDECIDED or switched.may_replace_unseen(change) or (
-            change.kind == "module" and change.action is Action.UPDATE)
-        is_news = change.block not in (changed if is_open else told)
-        if (is_open or change.action.destroys) and is_news or change.block in new_losers:
-            names = [name for name in switches if change.block in behind[name]] or switches
-            fate = "be destroyed" if change.action.destroys else "change"
-            which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
-            wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
-            parts.append(NotCompared(OpenKind.INPUTS, change.block,
-                                     f"It may {fate} where {which} is set, since the stack gets"
-                                     " values from outside.", wanted=wanted,
-                                     stakes=worst.stakes_of(change.block)))
-    return parts, set(changed_outputs(worst.forecast, worst.plan))
+                    for side in (environment.old, environment.new))
+        environment = environment._replace(old=old, new=new)
+        sides = loader.sides(environment)
+    if errors and (opened or environment is not run.environment):
+        other = run._replace(environment=environment, trial=OtherValues(opened))
+        errors = errors_of_forecast(compare_run(loader, other, sides, touches).forecast or forecast)
+    return placed(errors + errors_for_any_inputs(forecast), sides.new.sources)
 
 
 def weighed(forecast: Forecast, plan: RealPlan, run: RunNames) -> WorstCase:
@@ -28240,7 +28614,7 @@ def changed_outputs(forecast: Forecast, plan: RealPlan) -> Iterator[str]:
     # Nothing tells which outputs of a missing module change with its inputs or its release.
     calls = [each.block for each in plan.changes
              if each.kind == "module" and each.action is Action.UPDATE]
-    behind = reachable(invert(shared_graph(forecast.new.config)[0]), *calls) if calls else set()
+    behind = reachable(users_in(forecast.new.config), *calls)
     sides = forecast.old, forecast.new
     outputs = {block.address for side in sides for block in side.config.of_kind("output")}
     for address in sorted(outputs & forecast.affected):
@@ -28250,23 +28624,20 @@ def changed_outputs(forecast: Forecast, plan: RealPlan) -> Iterator[str]:
             yield address.removeprefix("output.")
 
 
-def dormant_changes(forecast: Forecast, plan: RealPlan) -> list[Planned]:
+def dormant_changes(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch],
+                    plan: RealPlan) -> list[Planned]:
     """Return what else would come and go if the variables of a module could have any value."""
-    old = forecast.old.config
-    new = forecast.new.config
-    inputs = [reviewed_root(side, True).inputs for side in (old, new)]
-    every = Forecast(old, new, inputs, forecast.tool, forecast.has_new_data).plan()
+    trial = OtherValues(any_values(each for side in sides for each in side.of_kind("variable")))
+    every = compare_run(loader, run._replace(trial=trial), sides, touches).own_plan
     running = {each.block for each in plan.changes}
     return [each for each in every.changes
             if each.block not in running and each.action in (Action.CREATE, Action.DELETE)]
 
 
 # --- assumptions about one stack --------------------------------------------------------
-# stage is "dev" by default, and the row of "prod" changes  ->  Assumption.DEFAULT_KEPT.broken(...)
+# a unit gets another iam_role  ->  Assumption.SAME_ACCOUNT.broken(...)
 #
 # ``Assumption`` lists them all. The forecast itself sees what breaks those about one object.
-
-MOST_CHOICES = 20  # how many values of variables with a default are tried for one run
 
 
 def assumptions_in_stack(loader: SideLoader, outcomes: Sequence[Outcome],
@@ -28282,7 +28653,6 @@ def assumptions_in_stack(loader: SideLoader, outcomes: Sequence[Outcome],
         if forecast.old.config.sources:
             yield from partial_downloads(forecast.old.config)
             yield from other_role_of_unit(loader, run, forecast)
-            yield from unchosen_rows(forecast, outcomes)
 
 
 def partial_downloads(config: Config) -> Iterator[NotCompared]:
@@ -28305,56 +28675,6 @@ def other_role_of_unit(loader: SideLoader, run: Run, forecast: Forecast) -> Iter
     if then != now:
         yield Assumption.SAME_ACCOUNT.broken("", "It gets another iam_role")._replace(
             stakes=all_at_stake(forecast))
-
-
-def unchosen_rows(forecast: Forecast, outcomes: Sequence[Outcome]) -> Iterator[NotCompared]:
-    """Yield what the change does only where a text has another value than its default.
-
-    With stage = "dev" by default, nobody would edit local.names["prod"] unless it is run with that.
-    """
-    blocks = forecast.new.config.blocks
-    defaults = {name: default for name in defaults_that_matter(forecast)
-                if isinstance(default := blocks[name].body["default"], str)}
-    if not defaults:
-        return
-    # 1. A forecast without the defaults shows which of them choose, and among which values.
-    opened = any_values(blocks[name] for name in defaults)
-    choosers = values_of_choosers(forecast_with(forecast, opened))
-    known = [each.forecast.new for each in outcomes if each.forecast]
-    chosen = {(name, value_symbol(root.value_of(root.config.blocks[name])))
-              for root in known for name in defaults if name in root.config.blocks}
-    choices: list[tuple[Block, Value]] = [
-        (blocks[name], value) for name in defaults for value in choosers.get(name, ())
-        if (name, value_symbol(value)) not in chosen]
-    # A condition such as stage != "dev" also tells of the values that the files do not name.
-    for name in filter(choosers.get, defaults):
-        named = {*choosers[name], defaults[name]}
-        choices.append((blocks[name], opened[blocks[name].name].but(is_not=named)))
-    if len(choices) > MOST_CHOICES:
-        yield Assumption.DEFAULT_KEPT.broken("", f"It has over {MOST_CHOICES} choices to try")
-    # 2. One for each of those values shows what no known run does.
-    changed = {change.block for each in outcomes for change in each.changes
-               if change.action is not Action.NO_OP}
-    lost = {block for each in outcomes for block in each.losers}
-    for variable, value in choices[:MOST_CHOICES]:
-        other = forecast_with(forecast, {variable.name: value})
-        plan = other.plan()
-        if other.old_errors or is_refused(other.old, variable.address):
-            continue  # it has never been run like this
-        losers = weighed(other, plan, {}).losers - lost
-        edited = {each.block for each in plan.changes
-                  if each.action.destroys or each.action is Action.UPDATE}
-        is_named = isinstance(value, str)
-        wanted = WantedInput(f"TF_VAR_{variable.name}",
-                             (defaults[variable.address], value if is_named else TO_FILL_IN))
-        which = variable.address + (
-            f" is {shown_text(value, variable.name)}" if is_named else " has another value")
-        for block in sorted(losers or edited - changed):
-            fate = "may be lost" if losers else "changes"
-            part = Assumption.DEFAULT_KEPT.broken(block, f"It {fate} where {which}")
-            yield part._replace(wanted=(wanted,), stakes=(block,) if losers else ())
-        lost |= losers
-        changed |= edited
 
 
 def idle_settings(loader: SideLoader, run: Run, config: Config) -> Iterator[NotCompared]:
@@ -29058,6 +29378,302 @@ def files_behind(touches: Sequence[Touch]) -> set[str]:
     return read or {each.file for each in touches}
 
 
+# --- other ways to run a stack --------------------------------------------------------
+# stage is "dev" by default, and the row of "prod" changes  ->  Assumption.DEFAULT_KEPT.broken(...)
+#
+# That an edit shows nowhere is no evidence that it is safe. One of these has to hold:
+# 1. A run meets it, in this stack or in another. Then its forecast tells what the edit does.
+# 2. It would reach no object and no output, whatever values the variables of its stack had.
+# 3. The environments were declared before the change, or the command line chooses one.
+# Any other is open, and is weighed by a run in which those variables may have any value.
+
+MOST_CHOICES = 20  # how many values of variables with a default are tried for one run
+MOST_PROBED_EDITS = 300  # in one stack; further edits count as if no run had met them
+
+
+class TrialFate(Enum):
+    """What a run may do to a block that exists. The worst comes last."""
+
+    FAILED = "stops the plan"
+    CHANGED = "may change"
+    DESTROYED = "may be destroyed"
+    LOST = "may be lost"
+
+
+class OtherWay(NamedTuple):
+    """A way in which a stack may be run besides its known ones."""
+
+    trial: OtherValues
+    kind: OpenKind
+    condition: str  # it completes "It may be lost ...", as in 'where var.stage is "prod"'
+    wanted: tuple[WantedInput, ...] = ()
+    blocks: AbstractSet[str] | None = None  # those about which it tells something, if not all
+
+
+def is_off(variable: Block) -> bool:
+    """Return whether a variable has a default such as false, 0, null or an empty collection."""
+    return not unmarked(constant_value(variable.body["default"]))
+
+
+def defaults_that_matter(forecast: Forecast) -> dict[str, set[str]]:
+    """Map each variable that is left at its default, and may meet the edit, to what it reaches."""
+    needed_by = users_in(forecast.old.config)
+    kept = {each.name for each in left_at_default(forecast.new)}
+    behind = {each.address: reachable(needed_by, each.address)
+              for each in left_at_default(forecast.old) if each.name in kept}
+    return {name: nodes for name, nodes in behind.items() if nodes & forecast.affected}
+
+
+def tried(loader: SideLoader, outcome: Outcome, trial: OtherValues) -> Outcome:
+    """Compare a run once more, with other values."""
+    assert outcome.forecast
+    sides = Sides(outcome.forecast.old.config, outcome.forecast.new.config)
+    return compare_run(loader, outcome.run._replace(trial=trial), sides, outcome.touches)
+
+
+def changed_texts(outcome: Outcome, forecast: Forecast) -> dict[str, tuple[str, str]]:
+    """Return both sides of each changed data file that a run reads as a text, or names."""
+    revisions = outcome.run.revisions
+    read = {*map(os.path.basename, forecast.new.inputs.files.texts)}
+    found = {}
+    for file, access, *_ in outcome.touches:
+        is_read = access is Access.FUNCTION and os.path.basename(file) in read
+        if is_read or access is Access.MENTION and any(
+                os.path.basename(file) in text for text in forecast.new.config.sources.values()):
+            with suppress(OSError):  # a file that comes or goes shows in what reads it
+                found[file] = (decoded_text(revisions.old.disk.read(revisions.in_old(file))),
+                               decoded_text(revisions.new.disk.read(file)))
+    return found
+
+
+class EditLedger:
+    """Knows the edited values of a change, and whether any run meets them."""
+
+    def __init__(self, outcomes: Iterable[Outcome]) -> None:
+        self.outcomes = list(outcomes)
+        self.met: set[tuple[Any, ...]] = set()  # the keys of the edits
+        self.asked: Counter[tuple[Any, ...]] = Counter()  # how many runs were asked for each
+        self.found: dict[Run, dict[tuple[Any, ...], list[ValueEdit]]] = {}
+        self.probe = cache(lambda forecast: EditProbe(forecast.old, forecast.new))
+
+    def edits_of(self, outcome: Outcome) -> dict[tuple[Any, ...], list[ValueEdit]]:
+        """Return the edits of a run by their keys. One in a module is there for each call."""
+        forecast = outcome.forecast
+        if outcome.run not in self.found:
+            has_both = forecast and forecast.old.config.sources and forecast.new.config.sources
+            edits = value_edits(forecast, changed_texts(outcome, forecast)) if (
+                forecast and has_both) else ()
+            distinct = {(each.key, each.nodes): each for each in edits}
+            self.found[outcome.run] = grouped(distinct.values(), lambda each: each.key)
+        return self.found[outcome.run]
+
+    def meets(self, outcome: Outcome, key: tuple[Any, ...]) -> bool:
+        """Return whether one run meets an edit."""
+        return any(any(self.probe(outcome.forecast).blocks_that_meet(edit))
+                   for edit in self.edits_of(outcome).get(key, ()))
+
+    def is_met(self, key: tuple[Any, ...], likeliest: Outcome) -> bool:
+        """Return whether any run so far meets an edit."""
+        if key not in self.met:
+            others = (each for each in islice(self.outcomes, self.asked[key], None)
+                      if each.run != likeliest.run)
+            first = [] if self.asked[key] else [likeliest]
+            if any(self.meets(each, key) for each in itertools.chain(first, others)):
+                self.met.add(key)
+            self.asked[key] = len(self.outcomes)
+        return key in self.met
+
+
+def free_variables(outcome: Outcome, forecast: Forecast) -> Document:
+    """Return an unknown value for each variable that a pipeline could give another one.
+
+    What a unit or the command line sets is fixed. A variable whose value changes is an edit itself.
+    """
+    old, new = forecast.old, forecast.new
+    is_unit = bool(outcome.run.latest.unit)
+    found = {}
+    for block in new.config.of_kind("variable"):
+        former = old.config.blocks.get(block.address)
+        given = new.inputs.variables.get(block.name)
+        is_fixed = given and (given.source == "-var" or is_unit and ".tfvars" not in given.source)
+        if is_fixed or not former:
+            continue
+        value = new.value_of(block)
+        if not is_known(value) or value_symbol(value) != value_symbol(old.value_of(former)):
+            continue
+        found.update(any_values([block]))
+        # If its default is edited, what counts is a run without the file that overrides it.
+        has_other_default = "default" in block.body.keys() & former.body.keys() and (
+            block.body["default"] != former.body["default"])
+        if has_other_default and given and not READ_ALWAYS.fullmatch(given.source):
+            found[block.name] = DROPPED
+    return found
+
+
+def ways_to_meet_edits(outcome: Outcome, forecast: Forecast,
+                       ledger: EditLedger) -> Iterator[OtherWay]:
+    """Yield the run that weighs the edits which no other run meets."""
+    free = free_variables(outcome, forecast)
+    edits = ledger.edits_of(outcome) if free else {}
+    old, new = forecast.old.config, forecast.new.config
+    probe = EditProbe(*(ModuleInstance(side, with_values(side.inputs, free))
+                        for side in (old, new)))
+    places: dict[str, None] = {}
+    blocks: set[str] = set()
+    for number, key in enumerate(edits):
+        is_probed = number < MOST_PROBED_EDITS
+        for edit in () if is_probed and ledger.is_met(key, outcome) else edits[key]:
+            config = new if edit.is_new else old
+            ends = frozenset(probe.blocks_that_meet(edit, if_unsure=True) if is_probed
+                             else ends_of_edit(config, edit))
+            if any("provider." in node for node in ends):
+                ends = frozenset(shared_graph(config)[0])
+            if ends:
+                places[edit.place] = None
+                blocks |= reach_of(config, ends)
+                blocks |= {node for node in reach_of(config, edit.nodes)
+                           if node.startswith("output.")}
+    if places:
+        blocks |= {moved_block(node, forecast.moves) for node in blocks if forecast.moves}
+        how = f"by the edit at {some([*places], 2)}, which shows in no known environment"
+        yield OtherWay(OtherValues(free), OpenKind.ASSUMPTION, how, blocks=blocks)
+
+
+def ways_by_choice(loader: SideLoader, outcome: Outcome, defaults: Mapping[str, Block],
+                   known: Sequence[Outcome]) -> Iterator[OtherWay]:
+    """Yield a run for each value that the files know for a text, if that decides a change."""
+    opened = any_values(defaults.values())
+    with_any = tried(loader, outcome, OtherValues(opened))
+    assert with_any.forecast
+    choosers = values_of_choosers(with_any.forecast, with_any.own_plan)
+    roots = [each.forecast.new for each in known if each.forecast]
+    choices: list[tuple[Block, Value]] = []
+    for name in filter(choosers.get, defaults):
+        variable = defaults[name]
+        chosen = {value_symbol(root.value_of(root.config.blocks[name]))
+                  for root in roots if name in root.config.blocks}
+        choices += [(variable, each) for each in choosers[name] if value_symbol(each) not in chosen]
+        # A condition such as stage != "dev" also tells of the values that the files do not name.
+        named = {*choosers[name], variable.body["default"]}
+        choices.append((variable, opened[variable.name].but(is_not=named)))
+    for variable, value in choices[:MOST_CHOICES]:
+        is_named = isinstance(value, str)
+        which = f"is {shown_text(value, variable.name)}" if is_named else "has another value"
+        wanted = WantedInput(f"TF_VAR_{variable.name}",
+                             (variable.body["default"], value if is_named else TO_FILL_IN))
+        yield OtherWay(OtherValues({variable.name: value}), OpenKind.ASSUMPTION,
+                       f"where {variable.address} {which}", (wanted,))
+    if len(choices) > MOST_CHOICES:
+        yield OtherWay(OtherValues(opened), OpenKind.ASSUMPTION,
+                       f"in one of over {MOST_CHOICES} choices, which are too many to try")
+
+
+def other_ways_to_run(stack: ComparedStack, outcome: Outcome, forecast: Forecast,
+                      ledger: EditLedger) -> Iterator[OtherWay]:
+    """Yield the other ways to run a stack that are worth a comparison, the sharpest first."""
+    listed = stack.listed
+    behind = defaults_that_matter(forecast)
+    variables = {name: forecast.new.config.blocks[name] for name in behind}
+    # 1. A stack that gets values from outside may have any switch turned on. New settings end that
+    #    doubt, and if a real plan is needed anyway, that shows what is behind the switches too.
+    needs_plan = not outcome.run.is_possible and any(
+        each.kind is OpenKind.POSSIBLE_LOSS and each.is_risk and each.fix is Remedy.PLAN
+        and not each.wanted for each in outcome.not_compared)
+    is_settled = needs_plan or listed.now and not outcome.run.environment.is_declared
+    switches = [variables[name] for name in behind if is_off(forecast.old.config.blocks[name])]
+    if switches and gets_values_from_outside(forecast.old.config) and not is_settled:
+        yield OtherWay(OtherValues(any_values(switches)), OpenKind.INPUTS, "")
+    if stack.pair.is_possible:
+        return
+    # 2. A text with a default may choose another row or branch.
+    texts = {name: each for name, each in variables.items()
+             if isinstance(each.body["default"], str)}
+    if texts:
+        yield from ways_by_choice(stack.loader, outcome, texts, stack.outcomes)
+    # 3. Whatever else keeps an edit from showing, another value of some variable may end it.
+    if not (listed.then or listed.is_chosen or outcome.errors):
+        yield from ways_to_meet_edits(outcome, forecast, ledger)
+
+
+def fates_in(outcome: Outcome) -> Iterator[tuple[str, TrialFate]]:
+    """Yield each old block that a run changes, with each of its fates. The worst come last."""
+    changes = [each for each in outcome.own_plan.changes if not each.is_data]
+    yield from ((each.block, TrialFate.CHANGED) for each in changes
+                if each.action.destroys or each.action in (Action.UPDATE, Action.UNDECIDED))
+    yield from ((each.block, TrialFate.DESTROYED) for each in changes if each.action.destroys)
+    yield from ((block, TrialFate.LOST) for block in outcome.losers)
+
+
+def part_of_trial(way: OtherWay, forecast: Forecast, block: str, fate: str) -> NotCompared:
+    """Return the open part for a block that changes only in another way to run its stack."""
+    config = forecast.old.config
+    names = [f"var.{name}" for name in way.trial.values]
+    names = [name for name in names if block in reach_of(config, frozenset([name]))] or names
+    if way.kind is OpenKind.INPUTS:
+        which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
+        wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
+        return NotCompared(way.kind, block, f"It {fate} where {which} is set, since the stack gets"
+                           " values from outside.", wanted=wanted)
+    return Assumption.DEFAULT_KEPT.broken(block, f"It {fate} {way.condition}")._replace(
+        wanted=way.wanted)
+
+
+def news_of_trial(way: OtherWay, trial: Outcome,
+                  shown: set[tuple[str, TrialFate]]) -> Iterator[NotCompared]:
+    """Yield what a trial does that no run before it has ``shown``, and add that to the set."""
+    assert trial.forecast
+    news = {block: fate for block, fate in fates_in(trial)
+            if (block, fate) not in shown and (way.blocks is None or block in way.blocks)}
+    shown.update(each for each in fates_in(trial) if each[0] in news)
+    wanted = {each.address: each.wanted for each in trial.not_compared}
+    is_lost = TrialFate.LOST in news.values()
+    for block, fate in sorted(news.items()):
+        if fate is TrialFate.LOST or not is_lost:
+            part = part_of_trial(way, trial.forecast, block, fate.value)
+            yield part._replace(stakes=(block,) if is_lost else (),
+                                wanted=part.wanted or wanted.get(block, ()))
+    for error in errors_of_forecast(trial.forecast) if way.wanted else ():
+        if (error.address, TrialFate.FAILED) not in shown:
+            shown.add((error.address, TrialFate.FAILED))
+            yield part_of_trial(way, trial.forecast, error.address, TrialFate.FAILED.value)
+
+
+def is_impossible(way: OtherWay, trial: Outcome) -> bool:
+    """Return whether the old revision refuses the value that a trial has chosen."""
+    forecast = trial.forecast
+    assert forecast
+    return bool(way.wanted) and (was_never_run(forecast) or any(
+        is_refused(forecast.old, f"var.{name}") for name in way.trial.values))
+
+
+def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
+    """Return a stack with what the change would do besides, if it were run with other values."""
+    shown = {each for outcome in stack.outcomes for each in fates_in(outcome)}
+    shown |= {(error.address, TrialFate.FAILED) for each in stack.outcomes if each.forecast
+              for error in errors_of_forecast(each.forecast)}
+    outcomes = []
+    for outcome in stack.outcomes:
+        forecast = outcome.forecast
+        parts = list(outcome.not_compared)
+        outputs = set(outcome.outputs)
+        has_both = forecast and forecast.old.config.sources and forecast.new.config.sources
+        try:
+            for way in other_ways_to_run(stack, outcome, forecast, ledger) if (
+                    forecast and has_both and forecast.affected) else ():
+                trial = tried(stack.loader, outcome, way.trial)
+                if is_impossible(way, trial):
+                    continue
+                parts += news_of_trial(way, trial, shown)
+                outputs.update(name for name in trial.outputs
+                               if way.blocks is None or f"output.{name}" in way.blocks)
+                if way.blocks is None:
+                    ledger.outcomes.append(trial)
+        except ConfigError as error:  # a limit is reached
+            parts.append(NotCompared(OpenKind.UNREADABLE, "", f"{error}"))
+        outcomes.append(outcome._replace(not_compared=parts, outputs=frozenset(outputs)))
+    return ComparedStack(stack.loader, stack.plain, outcomes, stack.parts, stack.listed)
+
+
 # --- what is open between stacks ------------------------------------------------------
 # the output "subnet" of net has changed, and app reads it  ->  NotCompared(OpenKind.OUTPUT, ...)
 
@@ -29370,8 +29986,9 @@ ASSIGNED_NAME = lazy_pattern(r"(?<![\w-])([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
 class PipelineEdits:
     """Finds the changed lines that set what a stack gets from outside. It interprets no pipeline."""
 
-    def __init__(self, binder: Binder, paths: Iterable[str]) -> None:
-        self.binder = binder
+    def __init__(self, revisions: Revisions, paths: Iterable[str]) -> None:
+        self.revisions = revisions
+        self.binder = binder = listed_runs(revisions).binder
         self.old = binder.old
         self.new = binder.new
         self.sides = {path: (self.lines_in(self.old, binder.in_old(path)),
@@ -29462,17 +30079,21 @@ class PipelineEdits:
         """Return what a stack may lose with any other value, or None if we cannot tell."""
         old, new = ({variable: outside_value(OutsideKind.VARIABLE, Origin(f"the {age} {variable}"))}
                     for age in ("old", "new"))
-        with suppress(ConfigError):
-            if variable:
-                config = loaded_stack(self.new, stack)
-                forecast = Forecast(config, config, [with_values(config.inputs, old),
-                                                     with_values(config.inputs, new)],
-                                    tool_of(lock_file_of(config).text), has_new_data=False)
-                worst = WorstCase(forecast, forecast.plan())
-                is_handed_on = any(changed_outputs(worst.forecast, worst.plan)) and (
-                    readers_by_name(self.new, tuple(self.new.stacks))[self.new.name(stack)])
-                return tuple(sorted(worst.losers)) or (None if is_handed_on else ())
-        return None
+        listing = listed_runs(self.revisions)
+        loader = SideLoader(observed_runs(listing), listing.pairing.paired(stack), None)
+        runs = [run for run in listing.runs_of(loader.pair) if run.new and variable]
+        for run in runs:
+            try:
+                config = loaded_stack(self.new, stack, run.environment.latest)
+                outcome = compare_run(loader, run._replace(trial=OtherValues(new, old)),
+                                      Sides(config, config), [])
+            except ConfigError:  # a limit is reached, or a file of variables is broken
+                return None
+            is_handed_on = outcome.outputs and (
+                readers_by_name(self.new, tuple(self.new.stacks))[self.new.name(stack)])
+            if outcome.losers or is_handed_on:
+                return tuple(sorted(outcome.losers)) or None
+        return () if runs else None
 
     def takers_of(self, path: str, name: str) -> list[tuple[str, str]]:
         """Return the stacks and the variables for which the lines of a file may set a name."""
@@ -29801,7 +30422,7 @@ class Bookkeeper:
         new = self.new
         unread = (path for path in sorted(self.revisions.changed) if is_data_file(path)
                   and not (path in self.readers or path in left_to_others or new.is_skipped(path)))
-        parts = [*parts, *self.driven_stacks(), *PipelineEdits(self.binder, unread).open_parts()]
+        parts = [*parts, *self.driven_stacks(), *PipelineEdits(self.revisions, unread).open_parts()]
         left_open = {path for part in parts for path in part.files}
         accounts = []
         for path in sorted(self.revisions.changed):
@@ -30015,11 +30636,6 @@ def comparison_of(revisions: Revisions, downloads: Downloads | None,
                                  if each.forecasts or not each.pair.is_possible}, ledger)
 
 
-# Some questions need only the first steps, and a hook asks twice, so each step is taken only once.
-listed_runs = cached_for_one_command(RunListing)
-observed_runs = cached_for_one_command(Observer)
-
-
 def stack_compared(observer: Observer, pair: StackPair, runs: Iterable[Run],
                    downloads: Downloads | None) -> ComparedStack:
     """Compare some runs of a stack."""
@@ -30031,8 +30647,10 @@ def stack_compared(observer: Observer, pair: StackPair, runs: Iterable[Run],
 @cached_for_one_command
 def compared_stacks(observer: Observer, downloads: Downloads | None) -> dict[str, ComparedStack]:
     """Return the stacks with a run that is not cleared, by their directory."""
-    return {pair.stack: stack_compared(observer, pair, runs, downloads)
-            for pair, runs in grouped(observer.touched, lambda run: run.pair).items()}
+    stacks = [stack_compared(observer, pair, runs, downloads)
+              for pair, runs in grouped(observer.touched, lambda run: run.pair).items()]
+    ledger = EditLedger(each for stack in stacks for each in stack.outcomes)
+    return {stack.pair.stack: with_other_ways(stack, ledger) for stack in stacks}
 
 
 @cached_for_one_command

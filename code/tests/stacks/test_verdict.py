@@ -119,10 +119,10 @@ class NoChangeHasToBeShown(Edited):
     def test_a_file_that_both_sides_lack_is_no_news(self):
         self.assertEqual("", self.left_out(block("aws_instance.a", 'user_data = file("built")', "tags = { a = «1¦2» }")))
 
-    def test_an_edit_behind_a_switch_is_named_if_values_come_from_outside(self):
+    def test_an_edit_behind_a_switch_is_named(self):
         text = block('variable "on"', "default = false") + block("aws_s3_bucket.a", "count = var.on ? 1 : 0", 'bucket = "«a¦b»"')
-        self.assertEqual("", self.left_out(text))
-        self.assertIn("aws_s3_bucket.a: It may be destroyed where var.on is set", self.left_out(text + block('variable "env"')))
+        self.assertIn("aws_s3_bucket.a: It may be lost by the edit at main.tf:6", self.left_out(text))
+        self.assertIn("aws_s3_bucket.a: It may be lost where var.on is set", self.left_out(text + block('variable "env"')))
 
     def test_a_new_major_release_of_a_provider_is_named(self):
         def needs(version):
