@@ -23161,6 +23161,16 @@ UNIT, UNITS = "terragrunt.hcl", "terragrunt.stack.hcl"
 # What read_terragrunt_config() gives of a file, apart from its plain arguments.
 SECTIONS = ("locals", "inputs", "dependency", "dependencies", "feature", "generate", "remote_state",
             "terraform")
+# What Terragrunt 1.1 and its forerunners allow in the file of a unit, in a stack file, and in a unit
+# or stack block of that (pkg/config/config.go and stack.go). All else may change what is applied.
+KNOWN_IN_UNIT = {*SECTIONS, *"""
+    include catalog engine errors exclude skip download_dir prevent_destroy terraform_binary
+    terraform_version_constraint terragrunt_version_constraint iam_role iam_assume_role_duration
+    iam_assume_role_session_name iam_web_identity_token retryable_errors retry_max_attempts
+    retry_sleep_interval_sec //""".split()}
+KNOWN_IN_STACK_FILE = {"locals", "include", "unit", "stack"}
+KNOWN_IN_STACK_BLOCK = {"source", "path", "values", "no_dot_terragrunt_stack", "no_validation",
+                        "update_source_with_cas", "mutable"}
 FEATURE_TRUTHS = {**dict.fromkeys(("1", "t", "T", "true", "True", "TRUE"), True),  # as Go reads them
                   **dict.fromkeys(("0", "f", "F", "false", "False", "FALSE"), False)}
 TAKING_VARIABLES = ["apply", "console", "destroy", "import", "plan", "push", "refresh"]
@@ -23193,17 +23203,23 @@ class UnitFile(Evaluator):
             return follow(self.names[root], part.whole[1:])
         if root == "local" and name in self.locals:
             return follow(self.local(name), steps)
+        if root == "local" and name is None:
+            return {each: self.local(each) for each in self.locals}
         included = self.unit.included
         if root == "include" and "" in included:
             return follow(included[""].exposed(), part.whole[1:])
         if root == "include" and name in included:
             return follow(included[name].exposed(), steps)
+        if root == "include" and name is None and not self.unit.unread:
+            return {label: file.exposed() for label, file in included.items()}
         origin = Origin(part.text, "only Terragrunt knows")
         files = None if self in self.unit.files else [self, *self.unit.files]  # it is not merged
         if root in ("dependency", "feature") and name in (None, *self.unit.labelled(root, files)):
             value = follow(self.unit.section(root, files), part.whole[1:])
             return value.but(origin=origin) if isinstance(value, Unknown) else value
-        return Unknown(None, origin, ("undeclared", part.text, self.unit.unread_paths))
+        # A name that we cannot resolve may stand for anything that the files of the unit say.
+        written = [str(file.body) for file in (self, *self.unit.files, *included.values())]
+        return Unknown(None, origin, ("undeclared", part.text, self.unit.unread_paths, written))
 
     def local(self, name: str) -> Value:
         """Return a local value."""
@@ -23369,6 +23385,16 @@ def merged_argument(blocks: list[tuple[UnitFile, Nested]], name: str) -> Value:
     return found
 
 
+class UnitBlock(NamedTuple):
+    """A unit or stack block of a stack file, with what it generates."""
+
+    stack: Unit  # evaluates the stack file
+    kind: str
+    label: str
+    place: str  # the directory that it generates
+    fetch: Callable[[Release], Fetched | None] | None  # with -get, this brings a remote source
+
+
 class Unit:
     """A unit of Terragrunt. ``files`` has its own file first, then those that it inherits from.
 
@@ -23400,6 +23426,8 @@ class Unit:
         self.read_as_unit: dict[str, Unit] = reader.read_as_unit if reader else {}
         self.unread_paths: list[Value] = []  # what is known of the includes that we cannot read
         self.unread = []  # the places that name a file which we cannot read
+        self.made_by: UnitBlock | None = None
+        self.remote: Release | None = None  # where a stack file takes its files from, if not here
         self.own = UnitFile(path, self, directory)
         self.files = [self.own]
         body = self.own.body
@@ -23421,6 +23449,12 @@ class Unit:
                 self.deep.add(file)
             if settings.get("merge_strategy") != "no_merge":
                 self.files.insert(1, file)  # a later include overrides an earlier one
+        # Terragrunt merges this file by itself, and it overrides all others.
+        ending = "stack.hcl" if path.endswith(UNITS) else "hcl"
+        merged = os.path.join(os.path.dirname(path), f"terragrunt.autoinclude.{ending}")
+        self.readable.note(merged, Access.INCLUDE)
+        if merged != path and disk.is_file(merged):
+            self.files.insert(0, UnitFile(merged, self, directory))
 
     def cause(self, file: UnitFile, argument: str, path: Path) -> Cause:
         """Return an argument as it is written, with its place."""
@@ -23439,22 +23473,49 @@ class Unit:
         return None
 
     @property
+    def is_here(self) -> bool:
+        """Whether we have its own file. A stack file may take that from somewhere else."""
+        return self.own in self.files
+
+    @property
     def every_file(self) -> list[UnitFile]:
         """Its own file, those that it includes, and those that have been read for it so far."""
         return [*dict.fromkeys([*self.files, *self.included.values(), *self.read.values()])]
 
     def in_environment(self, environment: UnitEnvironment) -> Unit:
         """Return the same unit with other variables of the environment."""
-        unit = Unit(self.disk, self.directory, self.top, self.own.path, self.names.get("values"),
+        if self.made_by:  # its stack file may read them too
+            stack = self.made_by.stack.in_environment(environment)
+            stack.names.update({**self.made_by.stack.names, **stack.names})
+            if self.made_by.label in stack.made_blocks[self.made_by.kind]:
+                return generated_unit(self.made_by._replace(stack=stack), environment)
+            return self
+        return Unit(self.disk, self.directory, self.top, self.own.path, self.names.get("values"),
                     environment)
-        if os.path.dirname(self.own.path) != self.directory or GENERATED in self.directory:
-            # A stack file has made it, and may have added to it.
-            added = [file for file in self.files if file.unit is not self]
-            unit.files = added + unit.files if self.files else []
-            unit.unread = self.unread
-            unit.readable.reads.update(each for each in self.readable.reads
-                                       if each.path.endswith(UNITS))
-        return unit
+
+    @cached_property
+    def made_blocks(self) -> dict[str, dict[str, list[tuple[UnitFile, Nested]]]]:
+        """The unit and stack blocks of a stack file and of what it includes, by type and label."""
+        return {kind: self.labelled(kind) for kind in ("unit", "stack")}
+
+    def strange_parts(self) -> Iterator[tuple[str, UnitFile, Value]]:
+        """Yield each block or argument that we do not know, with its file and what it says."""
+        known = KNOWN_IN_STACK_FILE if self.own.path.endswith(UNITS) else KNOWN_IN_UNIT
+        bodies = [(file, file.body, known) for file in self.files]
+        if self.made_by:
+            stack, kind, label, *_ = self.made_by
+            yield from stack.strange_parts()
+            file, block = stack.made_blocks[kind][label][0]
+            more = {"autoinclude"} if kind == "unit" else set()
+            bodies.append((file, block.body, KNOWN_IN_STACK_BLOCK | more))
+        for file, body, known in bodies:
+            yield from ((name, file, body[name]) for name in sorted(body.keys() - known))
+
+    def given_by_stack_file(self) -> Value:
+        """Return all that the block of a stack file says about this unit."""
+        assert self.made_by
+        stack, kind, label, *_ = self.made_by
+        return stack.own.value(stack.made_blocks[kind][label][0][1].body)
 
     def section(self, name: str, files: list[UnitFile] | None = None) -> Value:
         """Return the blocks of one type as a value, merged from all files or from some."""
@@ -23553,7 +23614,7 @@ class Unit:
         """The directory of the module that the unit runs, or "" if that module is not here."""
         source = unmarked(self.setting("terraform", "source"))
         if source is None:
-            return os.path.dirname(self.own.path)
+            return os.path.dirname(self.own.path) if self.is_here else ""
         for pattern in () if isinstance(source, str) else path_patterns(source):
             if may_be_directory(pattern):
                 self.readable.note(pattern.replace("//", "/"), Access.UNSEEN_MODULE)
@@ -23569,6 +23630,8 @@ class Unit:
     @property
     def release(self) -> Release | None:
         """The remote module that the unit runs, as a module block would ask for it, or None."""
+        if not self.is_here:  # its own files have to come first
+            return self.remote
         source = self.setting("terraform", "source")
         if self.module or not isinstance(source, str) or source.startswith((".", "/")):
             return None
@@ -23582,7 +23645,7 @@ class Unit:
         from copy import copy
         unit = copy(self)
         unit.disk = MountedDisk(self.disk)
-        if self.release and self.release in fetched:
+        if self.is_here and self.release and self.release in fetched:
             place = os.path.join(self.directory, ".terragrunt-cache", "module")
             unit.disk.mount(place, fetched[self.release].files)
             unit.module = path_in(place, fetched[self.release].folder)
@@ -23793,36 +23856,74 @@ def has_valid_syntax(text: str, name: str) -> bool:
     return False
 
 
-def units_made(stack: Unit, above: tuple[str, ...] = ()) -> Iterator[Unit]:
+def note_what_a_unit_may_find(unit: Unit) -> None:
+    """Record the files that find_in_parent_folders() could give a unit which we cannot read."""
+    for place in directories_above(unit.directory):
+        if is_inside(place, unit.top) and unit.disk.is_directory(place):
+            for name in unit.disk.listing(place):
+                if re.fullmatch(r"[^.].*\.(hcl|ya?ml|json|tfvars)", name) and name != UNITS:
+                    unit.readable.note(os.path.join(place, name), Access.INCLUDE)
+
+
+def generated_unit(made_by: UnitBlock, environment: UnitEnvironment | None = None) -> Unit:
+    """Return what one block of a stack file generates. Its own files may not be here."""
+    stack, kind, label, place, fetch = made_by
+    file, (_, body, path) = stack.made_blocks[kind][label][0]
+    name = UNIT if kind == "unit" else UNITS
+    # An included block is evaluated as if it stood in the stack file itself.
+    source, values = (stack.own.value(body.get(each)) for each in ("source", "values"))
+    disk = stack.disk
+    own = path_in(os.path.dirname(stack.own.path), str(source), name)
+    remote = None
+    if not disk.is_file(own):
+        own = os.path.join(place, name)  # it may have been generated
+        if isinstance(source, str) and not source.startswith((".", "/")):
+            remote = Release(source)
+    if remote and fetch and (fetched := fetch(remote)):
+        disk = MountedDisk(disk)
+        disk.mount(place, path_in(fetched.files, fetched.folder))
+    environment = environment or UnitEnvironment({}, dict(stack.environment.assumed))
+    unit = Unit(disk, place, stack.top, own, values, environment)
+    unit.made_by = made_by
+    unit.remote = remote
+    unit.readable.reads.update(each for each in stack.readable.reads
+                               if each.access is not Access.ROOT)
+    unit.read.update(stack.read, **{each.path: each for each in stack.files})
+    unit.unread += stack.unread
+    if not disk.is_file(own):
+        unit.files.clear()
+        unit.unread.append(stack.cause(file, f"{kind}.{label}.source", (*path, "source")))
+        note_what_a_unit_may_find(unit)
+    if "autoinclude" in body and kind == "unit":
+        unit.files.insert(0, UnitFile(file.path, stack, stack.directory,
+                                      settings_of(body, "autoinclude")))
+    return unit
+
+
+def units_made(stack: Unit, fetch: Callable[[Release], Fetched | None] | None = None,
+               above: tuple[str, ...] = ()) -> Iterator[Unit]:
     """Yield the units that a terragrunt.stack.hcl generates. ``stack`` evaluates that file."""
-    file = stack.own
+    own = stack.own
     made = []
-    for kind in ("unit", "stack"):
-        for labels, body, path in nested_blocks(file.body, kind, 1):
-            name = file.value(body.get("path"))
-            hidden = "" if file.value(body.get("no_dot_terragrunt_stack")) is True else GENERATED
-            place = path_in(stack.directory, hidden, name if isinstance(name, str) else labels[0])
-            stack.names.setdefault(kind, {})[labels[0]] = {"path": place, "name": labels[0]}
-            made.append((kind, labels[0], body, path, place))
-    for kind, label, body, path, place in made:
-        name = UNIT if kind == "unit" else UNITS
-        source = file.value(body.get("source"))
-        own = path_in(os.path.dirname(file.path), str(source), name)
-        own = own if stack.disk.is_file(own) else os.path.join(place, name)  # it may be generated
-        unit = Unit(stack.disk, place, stack.top, own, file.value(body.get("values")))
-        unit.readable.reads.update(each for each in stack.readable.reads
-                                   if each.access is not Access.ROOT)
-        unit.read.update(stack.read, **{file.path: file})
-        if not stack.disk.is_file(own) or own in above or len(above) > MAX_STACK_FILES:
+    for kind, blocks in stack.made_blocks.items():
+        for label, ((_, block), *_) in blocks.items():
+            name, is_open = map(own.value, map(block.body.get, ("path", "no_dot_terragrunt_stack")))
+            place = path_in(stack.directory, "" if is_open is True else GENERATED,
+                            name if isinstance(name, str) else label)
+            stack.names.setdefault(kind, {})[label] = {"path": place, "name": label}
+            made.append(UnitBlock(stack, kind, label, place, fetch))
+    for each in made:
+        unit = generated_unit(each)
+        if each.kind == "unit" or unit.own.settings.problem:
+            yield unit
+        elif unit.own.path in above or len(above) > MAX_STACK_FILES:
+            file, block = stack.made_blocks["stack"][each.label][0]
             unit.files.clear()
-            unit.unread.append(stack.cause(file, f"{kind}.{label}.source", (*path, "source")))
-        elif kind == "stack" and not unit.own.settings.problem:
-            yield from units_made(unit, (file.path, *above))
-            continue
-        if "autoinclude" in body:
-            unit.files.insert(0, UnitFile(file.path, stack, stack.directory,
-                                          settings_of(body, "autoinclude")))
-        yield unit
+            unit.unread.append(stack.cause(file, f"stack.{each.label}.source",
+                                           (*block.path, "source")))
+            yield unit
+        else:
+            yield from units_made(unit, fetch, (own.path, *above))
 
 
 # --- files in git ---------------------------------------------------------------------
@@ -24947,11 +25048,13 @@ class Snapshot:
 
     def __init__(self, directory: str, options: VariableOptions = (),
                  disk: Disk | None = None, root: str = "",
-                 binding: Sequence[RepositorySettings] = ()) -> None:
+                 binding: Sequence[RepositorySettings] = (),
+                 downloads: Downloads | None = None) -> None:
         self.directory = directory
         self.options = options
         self.disk = disk or StillDisk()
         self.binding = binding  # the settings that choose the stacks, if not only its own do
+        self.downloads = downloads  # with -get, this brings the remote units of stack files
         self.top = os.path.realpath(directory)
         # The settings are at the root, and files of variables may be anywhere below it.
         self.root = os.path.realpath(
@@ -25230,15 +25333,19 @@ def layout_of(tree: Snapshot) -> StackLayout:
 
 def add_made_units(tree: Snapshot, makers: list[Unit]) -> set[str]:
     """Add the units of stack files. Return the directories that only serve as templates."""
-    made = {maker: list(islice(units_made(maker), MAX_MADE_UNITS + 1))
-            for maker in makers}
+    def fetch(release: Release) -> Fetched | None:
+        return tree.downloads.fetch([release]).get(release) if tree.downloads else None
+    made = {}
+    for maker in makers:
+        every = units_made(maker, None if tree.is_skipped(maker.directory) else fetch)
+        made[maker] = list(islice(every, MAX_MADE_UNITS + 1))
     used = {path for maker, units in made.items() for unit in units for path in unit.read
             if path != maker.own.path}
     for maker, units in made.items():
         if len(units) > MAX_MADE_UNITS:
             raise LimitReached("Too many units", f"{tree.name(maker.own.path)} generates more"
                                f" than the limit of {MAX_MADE_UNITS:,} units.")
-        if maker.own.settings.problem:
+        if any(file.settings.problem for file in maker.files):
             units = [maker]
         if maker.own.path not in used:
             tree.units.update((unit.directory, unit) for unit in units)
@@ -27625,6 +27732,9 @@ def unit_reads(unit: Unit, with_guesses: bool) -> set[PathRead]:
         if with_guesses:
             hooks = {**settings_of(file.body, "terraform"), "source": None}
             note_mentions(unit.readable, [own, file.value(hooks)])
+    for _, file, written in unit.strange_parts():
+        for word in words_in(file.value(written)):
+            unit.readable.note(os.path.join(os.path.dirname(file.path), word), Access.HANDED)
     for _ in unit.needs():  # a command or a file may tell the path of a dependency
         pass
     unit.setting("remote_state", "config")
@@ -28159,8 +28269,10 @@ class SideLoader:
     def untold_releases(self, environment: EnvironmentPair, sides: Sides) -> list[NotCompared]:
         """Return the calls that leave a branch or a range, if nothing tells what was applied."""
         edited = edited_releases(sides) if self.fetched else []
-        then, now = (unit and unit.release for unit in self.units_in(environment))
-        edited += [("", then, now)] if then and now else []
+        was, becomes = self.units_in(environment)
+        if was and becomes:
+            pairs = (was.release, becomes.release), (was.remote, becomes.remote)
+            edited += [("", then, now) for then, now in pairs if then and now]
         return [NotCompared(OpenKind.MODULE_MISSING, call, "Nothing tells what was applied from"
                             f" {release_text(old)}, so it was compared as it is today.")
                 for call, old, new in edited
@@ -28170,8 +28282,9 @@ class SideLoader:
     def wanted_releases(self, environment: EnvironmentPair,
                         sides: Sides) -> list[tuple[str, Release]]:
         """Return the missing modules that are needed before any forecast, each with its call."""
-        own = [("", unit.release) for unit in self.units_in(environment)
-               if unit and unit.release and unit.release not in self.fetched]
+        own = [("", release) for unit in self.units_in(environment) if unit
+               for release in (unit.remote, unit.release)
+               if release and release not in self.fetched]
         missing = [each for side in sides for each in missing_releases(side).items()]
         if own or not missing or any(map(is_unreadable, sides)):
             return own
@@ -28569,6 +28682,11 @@ def unknown_settings(loader: SideLoader, run: Run) -> Iterator[NotCompared]:
     if is_open or any(unit and unit.unread for unit in (old, new)):
         yield NotCompared(OpenKind.INPUTS, "", "Some of its included or generated files are not"
                           " known.", wanted=inputs_behind([now, new and new.unread_paths]))
+    # 4. So may a block of Terragrunt that we do not know.
+    for side, unit in ((loader.revisions.old, old), (loader.revisions.new, new)):
+        for name, file, _ in unit.strange_parts() if unit else ():
+            yield NotCompared(OpenKind.OTHER_TOOL, "", f'minigraph does not know what "{name}" in'
+                              f" {side.name(file.path)} does.")
 
 
 OTHER_BACKEND = NotCompared(OpenKind.STATE, "", "Its backend has changed, so it may get another"
@@ -28749,11 +28867,18 @@ def inputs_text(stack: str, environments: Sequence[str]) -> str:
 
 def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotCompared | None:
     """Return what keeps every run of a stack from being compared, or None."""
-    for side, config, unit in zip(("new", "old"), plain[::-1], loader.units_in(base)[::-1]):
-        # 1. A unit whose module is remote has nothing to compare.
-        if unit and not unit.module and unit.release not in loader.fetched:
-            what = "It is removed, and its" if loader.pair.is_removed else "Its"
-            if unit.release:
+    units = loader.units_in(base)
+    # What Terragrunt has generated from a remote source can be from only one of two releases.
+    has_other_source = len({unit.remote for unit in units if unit}) > 1
+    for side, config, unit in zip(("new", "old"), plain[::-1], units[::-1]):
+        # 1. A unit whose own files or whose module are remote has nothing to compare.
+        what = "It is removed, and its" if loader.pair.is_removed else "Its"
+        if unit and unit.remote and unit.remote not in loader.fetched and (
+                has_other_source or not unit.is_here):
+            return NotCompared(OpenKind.MODULE_TO_FETCH, "", f"{what} source is not here.",
+                               Remedy.GET)
+        if unit and not unit.module and not (unit.is_here and unit.release in loader.fetched):
+            if unit.is_here and unit.release:
                 return NotCompared(OpenKind.MODULE_TO_FETCH, "", f"{what} module is not here.",
                                    Remedy.GET)
             return NotCompared(OpenKind.MODULE_MISSING, "", f"{what} module is not here.",
@@ -28773,6 +28898,15 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
         return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
                            " made.", MEND_FIRST)
     return None
+
+
+def is_generated_alike(loader: SideLoader, touches: Iterable[Touch]) -> bool:
+    """Return whether only the stack file of a unit has changed, and says the same about it."""
+    old, new = loader.units_in(EnvironmentPair("", ANY_ENVIRONMENT, ANY_ENVIRONMENT))
+    if not (old and old.made_by and new and new.made_by) or any(new.strange_parts()):
+        return False
+    then, now = (value_symbol(unit.given_by_stack_file()) for unit in (old, new))
+    return then == now and all(each.file == new.made_by.stack.own.path for each in touches)
 
 
 def open_in_stack(loader: SideLoader, plain: Sides) -> Iterator[NotCompared]:
@@ -29095,6 +29229,8 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
         # A directory that had errors on its own was never applied on its own.
         is_idle = loader.pair.is_possible and obstacle.kind is OpenKind.INVALID and bool(
             validation_errors(plain.old))
+        if obstacle.kind is OpenKind.MODULE_TO_FETCH:
+            is_idle = is_generated_alike(loader, itertools.chain(*runs.values()))
         outcomes += [Outcome(run, touches, [] if is_idle else [obstacle], errors=errors)
                      for run, touches in runs.items()]
     return ComparedStack(loader, plain, outcomes, parts, listed)
@@ -29731,11 +29867,21 @@ def may_be_written_by(new: Snapshot, stack: str, need: Need) -> bool:
     return False
 
 
+def may_read_any_state(new: Snapshot, reader: str) -> bool:
+    """Return whether a stack has a file that cannot be parsed, and speaks of another's outputs."""
+    unit = new.units.get(reader)
+    texts = [each.own_text for each in new.modules_in(new.config_of(reader)) if each.incomplete]
+    texts += [file.settings.text for file in unit.files if file.settings.problem] if unit else []
+    return bool(re.search(r"_remote_state|tfe_outputs|\bdependency\b", " ".join(texts)))
+
+
 def readers_of(new: Snapshot, stacks: Mapping[str, str],
                readers: Iterable[str]) -> dict[str, dict[str, set[str]]]:
     """Map the name of each of some stacks to those that may read its state, with their blocks."""
     found: dict[str, dict[str, set[str]]] = {}
     for reader in readers:
+        for name in stacks.keys() - {new.name(reader)} if may_read_any_state(new, reader) else ():
+            found.setdefault(name, {}).setdefault(reader, set())
         for need, targets in reads_between(new, reader):
             names = {name for name in (*targets.found, *targets.possible) if name in stacks}
             if targets.doubt:
@@ -29818,7 +29964,7 @@ def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str
     of_unit = tree_of([file.body for file in files])
     # 1. What we cannot read or follow may use any.
     is_unread = any(config.incomplete for config in modules) or unit and unit.unread
-    if is_unread or reaches_other_dependencies(of_unit):
+    if is_unread or not blocks or reaches_other_dependencies(of_unit):
         return outputs
     # 2. The references tell the rest. One that does not lead into one output may use any too.
     found: set[str] = set()
@@ -29876,20 +30022,30 @@ def stacks_by_lookup(side: Snapshot) -> dict[str, dict[str, None]]:
     found: dict[str, dict[str, None]] = {}
     for stack in sorted(side.stacks):
         for module in side.modules_in(side.config_of(stack)):
-            for block in module.of_kind("data"):
-                found.setdefault(block.type.removeprefix("data."), {})[stack] = None
+            kinds = [block.type.removeprefix("data.") for block in module.of_kind("data")]
+            if module.incomplete:  # a file that cannot be parsed has no blocks
+                kinds += re.findall(r'\bdata\W+(\w+)', module.own_text)
+            for kind in kinds:
+                found.setdefault(kind, {})[stack] = None
     return found
 
 
 @cached_for_one_command
-def lookups_of(side: Snapshot, kind: str) -> list[tuple[str, Config, str]]:
-    """Return each data source of a type: its stack, the files of that, and its address."""
-    found = []
+def lookups_of(side: Snapshot, kind: str) -> list[tuple[str, Config | None, str]]:
+    """Return each data source of a type: its stack, the files of that, and its address.
+
+    If a stack cannot be loaded, it stands there once, without files and without an address.
+    """
+    found: list[tuple[str, Config | None, str]] = []
     for stack in stacks_by_lookup(side).get(kind, ()):
-        with suppress(ConfigError):  # a stack that cannot be loaded looks nothing up
+        config = None
+        with suppress(ConfigError):
             config = loaded_stack(side, stack)
-            found += [(stack, config, scope.prefix + block.address) for scope in scopes_in(config)
-                      for block in scope.config.of_kind("data") if block.type == f"data.{kind}"]
+        if not config or is_unreadable(config):
+            found.append((stack, None, ""))
+            continue
+        found += [(stack, config, scope.prefix + block.address) for scope in scopes_in(config)
+                  for block in scope.config.of_kind("data") if block.type == f"data.{kind}"]
     return found
 
 
@@ -29954,6 +30110,11 @@ def broken_lookups(listing: RunListing, stacks: Iterable[ComparedStack]) -> Iter
         is_renamed = any(each.path[0] in name_places(change.kind, change.before)
                          or each.path == ("tags", "Name") for each in change.differences)
         for reader, config, node in readers if names else ():
+            if not config:
+                yield NotCompared(OpenKind.UNREADABLE, "", "It cannot be loaded, and may look up"
+                                  f" {change.block} of {stack.name}.", MEND_FIRST, new.name(reader),
+                                  tuple(sorted(files_behind(outcome.touches))))
+                continue
             deps, _ = shared_graph(config)
             is_in_forecast = reader == stack.pair.stack and change.block in reachable(deps, node)
             matters = change.action.destroys or is_renamed or is_seen_by(change, config, node)
@@ -30148,6 +30309,7 @@ DRIVERS = (
     Driver("Atmos", "rootfs/usr/local/etc/atmos/atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
     Driver("CDK for Terraform", "cdktf.json", r"\.(ts|js|py|go|java|cs|json)\Z"),
     Driver("Terraspace", "config/app.rb", r"\.(rb|erb)\Z"),
+    Driver("Terragrunt", "", r"/terragrunt\.[^/]+\.hcl\Z|\.stack\.hcl\Z"),  # if no unit reads it
     Driver("Terramate", "", r"\.tm(\.hcl)?\Z|\.tmgen\Z"),
     Driver("Terraform Stacks", "", r"\.tf(deploy|component|stack)\.(hcl|json)\Z"),
     Driver("a template engine", "", r"\.(tf|tfvars)(\.json)?\.(j2|jinja2?|erb|gotmpl|jsonnet)\Z"),
@@ -30590,11 +30752,11 @@ def use_rows_of_both(old: Mapping[str, TypeRow], new: Mapping[str, TypeRow]) -> 
     use_team_rows(rows)
 
 
-def revisions_of(old: Snapshot, new: Snapshot) -> Revisions:
+def revisions_of(old: Snapshot, new: Snapshot, downloads: Downloads | None) -> Revisions:
     """Return two snapshots under the settings of both."""
     # A change cannot weaken its own check, so only what both sides skip is skipped.
     binding = [old.own_settings, new.own_settings]
-    old, new = (Snapshot(side.directory, side.options, side.disk, side.root, binding)
+    old, new = (Snapshot(side.directory, side.options, side.disk, side.root, binding, downloads)
                 for side in (old, new))
     new.check_settings()
     use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
@@ -35469,7 +35631,7 @@ class Setting(NamedTuple):
                 disks.append(self.kept[disk])
             before, after = (self.opened.enter_context(
                 Snapshot(self.directory, [*options, *self.variables], disk)) for disk in disks)
-            self.kept[key] = revisions_of(before, after)
+            self.kept[key] = revisions_of(before, after, self.downloads)
         return cast(Revisions, self.kept[key])
 
     def comparison(self, revisions: Revisions, left_to_others: Collection[str] = (),
@@ -37185,7 +37347,7 @@ def cmd_diff(context: Setting) -> int:
     if len(names) == 2 and all(os.path.isdir(context.path(name)) for name in names):
         before, after = (Snapshot(path, context.variables, root=path)
                          for path in map(context.path, names))
-        change = revisions_of(before, after)
+        change = revisions_of(before, after, context.downloads)
         viewpoint().top = after.top
     else:
         change = context.revisions(old, new[0] if new else WORK_TREE)
