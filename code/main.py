@@ -8500,9 +8500,12 @@ def provider_term(body: Term) -> Term | None:
     """Return the body of the provider block that a resource uses."""
     name = provider_of(body.block)
     for module in body.module.outwards():
-        if f"provider.{name}" in module.config.blocks:
-            return term_at(module, module.config.blocks[f"provider.{name}"], ())
-        name = handed_over(module.call).get(name, name) if module.call else name
+        block = module.config.blocks.get(f"provider.{name}")
+        passed = handed_over(module.call) if module.call else {}
+        is_placeholder = block and name in passed and block.body.keys() <= {"alias"}
+        if block and not is_placeholder:
+            return term_at(module, block, ())
+        name = passed.get(name, name)
     return None
 
 
@@ -19984,9 +19987,8 @@ def lost_providers(forecast: Forecast) -> list[Diagnostic]:
             continue
         prefix = without_keys(provider.module.prefix)
         address = provider.block.address
-        # The root has a provider without a block too, and an empty one in a module is passed in.
-        is_implied = not provider.block.body.keys() - {"alias"} if prefix else (
-            "alias" not in provider.block.body)
+        # Only the root has a provider without a block. In a module, even an empty block counts.
+        is_implied = not prefix and "alias" not in provider.block.body
         is_there = prefix in scopes and address in scopes[prefix].config.blocks
         if not (is_implied or is_there or forecast.new.config.incomplete):
             found[prefix + address] = Diagnostic(
@@ -24540,6 +24542,7 @@ class BackendRow(NamedTuple):
     # be left out. A "|" joins two names of one argument.
     server: str = ""
     defaults: Mapping[str, str] = {}
+    cleans_name: bool = False  # whether it drops a first slash, a doubled one and "./"
 
     @property
     def naming(self) -> list[str]:
@@ -24554,7 +24557,7 @@ BACKENDS = {
     "cos": BackendRow("bucket", "{prefix}/{key}", "{prefix}/{workspace}/{key}",
                       defaults={"prefix": "", "key": "terraform.tfstate"}),
     "gcs": BackendRow("bucket", "{prefix}", server="storage_custom_endpoint",
-                      defaults={"prefix": ""}),
+                      defaults={"prefix": ""}, cleans_name=True),
     "http": BackendRow("", "{address}"),
     "kubernetes": BackendRow(
         "namespace", "{secret_suffix}", defaults={"namespace": "default"},
@@ -24664,7 +24667,8 @@ class BackendSettings(NamedTuple):
         """Return a name such as "{prefix}/{key}" with the values of its arguments."""
         pieces = (re.sub(r"\{(.*?)\}", lambda found: self.pattern(found[1]), each)
                   for each in form.split("/"))
-        return "/".join(filter(None, pieces))
+        name = "/".join(filter(None, pieces))
+        return os.path.normpath(f"/{name}").lstrip("/") if self.row.cleans_name else name
 
     def server_text(self, names: str) -> str:
         """Return an argument that chooses the server, or "" if it has no value."""

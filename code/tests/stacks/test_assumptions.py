@@ -244,9 +244,18 @@ class EverydayWaysToAFailingPlanAreErrors(Checked):
         self.assertEqual([main.NO_PROVIDER, "pass"], [self.error(f"«{provider}{user}¦»"), self.error(f"{provider}«{user}¦»")])
 
     def test_also_inside_a_module_that_goes(self):
-        texts = {"main.tf": BACKEND + "«" + block('module "m"', 'source = "./m"') + "¦»"}
-        for lines, found in ((['region = "a"'], main.NO_PROVIDER), ([], "pass")):
+        for lines, passed, found in ((['region = "a"'], [], main.NO_PROVIDER), ([], [], main.NO_PROVIDER),
+                                     ([], ["providers = { aws = aws }"], "pass")):
+            texts = {"main.tf": BACKEND + "«" + block('module "m"', 'source = "./m"', *passed) + "¦»"}
             self.assertEqual(found, self.error({**texts, "m/main.tf": block('provider "aws"', *lines) + block("aws_iam_user.a")}))
+
+    def test_a_gcs_prefix_is_the_same_with_and_without_its_first_slash(self):
+        for kept, read in (("/net", "net"), ("net/", "/net"), ("«/¦»net", "net")):
+            writer = block("terraform", block('backend "gcs"', 'bucket = "b"', f'prefix = "{kept}"'))
+            reader = block("data.terraform_remote_state.n", 'backend = "gcs"', f'config = {{ bucket = "b", prefix = "{read}" }}')
+            found = self.answer({"a/main.tf": writer + block('output "o"', "value = «1¦2»"),
+                                 "b/main.tf": reader + block('output "o"', "value = data.terraform_remote_state.n.outputs.o")})
+            self.assertEqual(["output"], [each["kind"] for each in found["not_compared"]])
 
     def reading(self, code, *lines):
         source = block("data.terraform_remote_state.base", 'backend = "s3"', 'config = { bucket = "b", key = "k" }')
