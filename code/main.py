@@ -190,6 +190,9 @@ class Diagnostic(NamedTuple):
     address: str = ""  # the block at fault, printed on a line such as "with aws_vpc.main,"
     severity: str = "error"
     rows: int = 0  # how many lines at the start of ``detail`` form a list, so they are not wrapped
+    loop: tuple[str, ...] = ()  # the members of a cycle
+    undeclared: str = ""  # the name that no block declares
+    advice: str = ""  # if ``detail`` lists facts first, the end of it that says what to do
 
 
 class MinigraphError(Exception):
@@ -8576,6 +8579,12 @@ def own_cuts(tangle: Deps, loop: list[str], config: Config, causes: Causes) -> l
             if not find_cycle({**tangle, node: tangle[node] - {need}})]
 
 
+def cycle_diagnostic(loop: Sequence[str], edges: Sequence[str], advice: str) -> Diagnostic:
+    """Return the error for a loop, with a line for each of its edges."""
+    return Diagnostic("Cycle: " + " -> ".join(loop), "\n".join([*edges, "", advice]),
+                      rows=len(edges), loop=tuple(loop), advice=advice)
+
+
 def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str]) -> Diagnostic:
     """Return the error for one loop. It explains each edge and suggests how to break the loop."""
     lines = []
@@ -8592,8 +8601,8 @@ def loop_shown(loop: list[str], config: Config, causes: Causes, cuts: list[str])
     if causes.between_stacks:
         hint = ("To break the loop, pass one of the values through a variable or a provider's"
                 " data source instead, or split a directory in two.")
-    lines += ["", f"No order exists: each of these needs the next one first. {hint}"]
-    return Diagnostic("Cycle: " + " -> ".join(loop), "\n".join(lines), rows=len(loop))
+    return cycle_diagnostic(loop, lines,
+                            f"No order exists: each of these needs the next one first. {hint}")
 
 
 def cause_text(cause: Cause, config: Config) -> str:
@@ -9164,14 +9173,12 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
-UNSUPPORTED = "Unsupported argument"
-
 
 def unexpected(body: Body, names: list[str], path: Path) -> Flaws:
     """Yield a problem for each argument that is not one of the allowed ``names``."""
     for name in body:
         if name not in names:
-            yield ((*path, name), UNSUPPORTED,
+            yield ((*path, name), "Unsupported argument",
                    f'An argument named "{name}" is not expected here.{did_you_mean(name, names)}')
 
 
@@ -9273,11 +9280,16 @@ def aliases_wanted(config: Config) -> set[str]:
     return found
 
 
+def undeclared_arguments(call: Block, child: Config) -> Flaws:
+    """Check a module call for arguments for which its module has no variable."""
+    own = [word.rstrip("!?*+") for word in FORMS["module"].split()]
+    return unexpected(call.body, [*(each.name for each in child.of_kind("variable")), *own, "//"], ())
+
+
 def check_call(call: Block, child: Config) -> Flaws:
     """Check a module call for unknown arguments, missing arguments and missing providers."""
     variables = {block.name: block for block in child.of_kind("variable")}
-    names = [*variables, *(word.rstrip("!?*+") for word in FORMS["module"].split()), "//"]
-    yield from unexpected(call.body, names, ())
+    yield from undeclared_arguments(call, child)
     for name, variable in variables.items():
         if "default" not in variable.body and name not in call.body:
             yield (("}",), "Missing required argument",
@@ -9318,8 +9330,6 @@ def check_once(config: Config) -> Iterator[Diagnostic]:
                                      f"The first one is at {config.line_of(first)}.", spot)
 
 
-UNDECLARED = "Reference to undeclared "  # the summary of that error goes on with the name
-
 
 def check_reference(config: Config, use: Use) -> Diagnostic | None:
     """Return what is wrong with a reference, or None if it is valid or cannot be checked."""
@@ -9346,8 +9356,8 @@ def check_reference(config: Config, use: Use) -> Diagnostic | None:
     if not block:
         hint = ROOT_HINTS.get(target.split(".")[0]) or did_you_mean(target, config.blocks).strip()
         return None if config.incomplete else Diagnostic(
-            f"{UNDECLARED}{target}",
-            f"No block declares {target} in this module. {hint}".rstrip())
+            f"Reference to undeclared {target}",
+            f"No block declares {target} in this module. {hint}".rstrip(), undeclared=target)
     if root == "module":
         return check_output(config, use)
     if block.kind not in ("local", *RESOURCES):
@@ -15136,10 +15146,10 @@ def step_loops(graph: StepGraph, config: PlannedConfig) -> list[Diagnostic]:
             loop = loops[0]
             lines = [f"  {name} waits for {other}: {step_reason(graph, config, name, other)}"
                      for name, other in zip(loop, loop[1:])]
-            found.append(Diagnostic("Cycle: " + " -> ".join(loop), "\n".join([
-                *lines, "", "The real tool cannot apply this plan. Apply in two steps: first remove"
-                " the old dependency, or set create_before_destroy alike on all of these, without"
-                " replacing anything. Then make the rest of the change."]),
+            advice = ("The real tool cannot apply this plan. Apply in two steps: first remove the old"
+                      " dependency, or set create_before_destroy alike on all of these, without"
+                      " replacing anything. Then make the rest of the change.")
+            found.append(cycle_diagnostic(loop, lines, advice)._replace(
                 address=graph.steps[loop[0]].address))
     return found
 
@@ -19132,6 +19142,8 @@ class NotCompared(NamedTuple):
     wanted: tuple[WantedInput, ...] = ()  # what would settle it, if the settings declared it
     # The blocks that lose something for good if it turns out badly, or None if we cannot tell.
     stakes: tuple[str, ...] | None = None
+    # If the reason names another environment: its wording with a {} for that name, and the name.
+    naming: tuple[str, str] | None = None
 
     @property
     def is_risk(self) -> bool:
@@ -23088,7 +23100,7 @@ def finding_from(item: Diagnostic, rule: str) -> Finding:
     """Return an error as a finding, because JSON and SARIF have to show it too."""
     place = item.place or Place(".", 0)
     return Finding(rule, item.severity, item.address, "", Message(item.summary),
-                   item.detail.rpartition("\n")[2], place.file, place.line)
+                   item.advice or item.detail, place.file, place.line)
 
 
 def from_outside(item: Diagnostic, directory: str) -> Diagnostic:
@@ -25782,18 +25794,19 @@ def new_findings(now: list[Finding], then: list[Finding], config: Config) -> lis
 
 
 def new_errors(now: list[Diagnostic], then: list[Diagnostic]) -> list[Diagnostic]:
-    """Return the errors that an earlier revision did not have, even at another place."""
-    def kind(item: Diagnostic) -> str:
-        first_sentence = item.detail.partition(". ")[0].rstrip(".")  # hints depend on other blocks
-        return item.summary + re.sub(r"\S+:\d+", "", first_sentence)
-    known = Counter(map(kind, then))
-    found = []
-    exact = {(kind(item), item.address) for item in then}
-    for item in sorted(now, key=lambda item: (kind(item), item.address) not in exact):
-        known[kind(item)] -= 1
-        if known[kind(item)] < 0:
-            found.append(item)
-    return found
+    """Return the errors that an earlier revision did not have, even at another place.
+
+    The hints in an error depend on other blocks, so one of the same kind on an equal line is old too.
+    """
+    signs: list[Callable[[Diagnostic], Any]] = [
+        lambda each: (each.summary, each.detail, each.address),
+        lambda each: (each.summary, each.undeclared or each.detail),
+        lambda each: (each.summary, *(each.place.source.split() if each.place else [each.address]))]
+    for sign in signs:
+        known = grouped(then, sign)
+        now = [each for each in now if not (known.get(sign(each)) and known[sign(each)].pop())]
+        then = [each for rest in known.values() for each in rest]
+    return now
 
 
 def validation_errors(config: Config) -> list[Diagnostic]:
@@ -26723,10 +26736,15 @@ def old_side_by_state(new: RunSide, namesake: RunSide | None,
     return None
 
 
+def doubt_about_state(address: str, wording: str, other: str) -> NotCompared:
+    """Return that a run may have the state of another, whose name stands for {} in the wording."""
+    return NotCompared(OpenKind.STATE, address, wording.format(other), naming=(wording, other))
+
+
 def perhaps_same_state(other: str, address: str = "") -> NotCompared:
     """Return that a run was compared with an old one which may have had another state."""
-    return NotCompared(OpenKind.STATE, address, f"It was compared with {other}, but the files do"
-                       " not tell whether it has the same state.")
+    return doubt_about_state(address, "It was compared with {}, but the files do not tell whether"
+                             " it has the same state.", other)
 
 
 # --- the environments of a stack ------------------------------------------------------
@@ -26792,8 +26810,7 @@ AS_IT_IS = EnvironmentPair("", NO_ENVIRONMENT, NO_ENVIRONMENT)
 
 def not_renamed(gone: str, came: str) -> NotCompared:
     """Return that an environment which is gone may go on under another name."""
-    return NotCompared(OpenKind.STATE, gone,
-                       f"It is gone, and may be the new {came} under another name.")
+    return doubt_about_state(gone, "It is gone, and may be the new {} under another name.", came)
 
 
 def with_moved_files(pairs: list[EnvironmentPair]) -> list[EnvironmentPair]:
@@ -28782,8 +28799,7 @@ def partial_downloads(config: Config) -> Iterator[NotCompared]:
     for scope in scopes_in(config):
         call = scope.call
         if call and not str(call.body.get("source")).startswith("."):
-            names = [path[0] for path, summary, _ in check_call(call, scope.config)
-                     if summary == UNSUPPORTED]
+            names = [path[0] for path, _, _ in undeclared_arguments(call, scope.config)]
             if names:
                 yield Assumption.WHOLE_DOWNLOAD.broken(
                     scope.prefix.removesuffix("."), f"Its files have no variable {some(names, 3)}",
@@ -32784,17 +32800,11 @@ def diagnostic_text(diagnostic: Diagnostic) -> str:
 MOST_UNDECLARED = 5  # so many undeclared names of a module get an error of their own
 
 
-def undeclared_name(diagnostic: Diagnostic) -> str:
-    """Return the name that an error calls undeclared, or ""."""
-    summary = diagnostic.summary
-    return summary.removeprefix(UNDECLARED) if summary.startswith(UNDECLARED) else ""
-
-
 def one_a_name(found: Sequence[Diagnostic]) -> Iterator[Diagnostic]:
     """Yield errors with only the first use of each undeclared name, which tells of the others."""
     def module_and_name(each: Diagnostic) -> tuple[str, str]:
-        return os.path.dirname(each.place.file) if each.place else "", undeclared_name(each)
-    uses = grouped(filter(undeclared_name, found), module_and_name)
+        return os.path.dirname(each.place.file) if each.place else "", each.undeclared
+    uses = grouped((each for each in found if each.undeclared), module_and_name)
     names = grouped(uses, operator.itemgetter(0))
     for each in found:
         key = module_and_name(each)
@@ -33108,8 +33118,9 @@ def named_part(part: NotCompared, used: InputsUsed) -> NotCompared:
     """Return an open part with the short name of each environment that it mentions."""
     names = used.short_names.get(part.stack, {})
     reason = part.reason
-    for name in names if part.kind is OpenKind.STATE else ():
-        reason = reason.replace(f" {name}", f" {names[name]}") if name else reason
+    if part.naming:
+        wording, other = part.naming
+        reason = wording.format(other and names.get(other, other))
     address = part.address and names.get(part.address, part.address)
     is_file = part.kind in (OpenKind.UNUSED_FILE, OpenKind.SUBMODULE) and part.stack == "."
     return part._replace(address=file_from_here(address) if is_file else address, reason=reason)
@@ -33139,6 +33150,8 @@ class ReviewAnswer(NamedTuple):
     stacks: Mapping[str, ComparedStack] = {}  # those that a comparison has touched, in their order
     unchecked: int = 0  # under -strict, the modules and stacks that a review of the files lacks
     used: InputsUsed = InputsUsed()
+    between: Sequence[Diagnostic] = ()  # the problems between stacks, which are findings too
+    of_plan: Sequence[Finding] = ()  # the findings of the one stack for which we have a real plan
 
     def verdict(self, whole: bool) -> Verdict:
         """Return what the answer comes to. Notes count only if ``whole`` shows them."""
@@ -33792,12 +33805,13 @@ def environment_rows(answer: ReviewAnswer, whole: bool) -> list[EnvironmentRow]:
         return [row] if changes else []
     by_run = grouped(changes, lambda each: (each.stack, each.environment))
     by_stack = grouped(answer.not_compared, lambda each: each.stack)
-    between = [each for each in answer.shown(whole) if each.rule == "between-stacks"]
-    rows = []
+    rows = [EnvironmentRow(stack, "", listed, list(answer.of_plan),
+                           verdict_on(listed, by_stack.get(stack, ()), answer.of_plan))
+            for (stack, _), listed in by_run.items() if stack not in answer.stacks]
     for stack, compared in answer.stacks.items():
         findings = [each for each in compared.review.findings if whole or each.level != "note"]
-        findings += [each for each in between
-                     if stack == each.address or stack in each.parts.claim.split()]
+        findings += [finding_from(each, "between-stacks") for each in answer.between
+                     if compared.name in (each.address, *each.loop)]
         for name, risks in compared.risks_by_environment(by_stack.get(stack, ())).items():
             own = [each for each in findings if name in (each.parts.environments or [name])]
             listed = by_run.get((stack, name), [])
@@ -35774,7 +35788,7 @@ def in_module(context: Setting) -> Setting:
 
 def with_declaring_unit(context: Setting, found: list[Diagnostic]) -> list[Diagnostic]:
     """Return errors in which one stands for all the names that a Terragrunt unit would declare."""
-    names = {undeclared_name(each) for each in found} - {""}
+    names = {each.undeclared for each in found} - {""}
     if not names or unit_here(context):
         return found
     here = Snapshot(context.directory)
@@ -35785,14 +35799,14 @@ def with_declaring_unit(context: Setting, found: list[Diagnostic]) -> list[Diagn
     if not declaring:
         return found
     declared = sorted(names & tree.config_of(declaring[0]).blocks.keys())
-    first = next(each for each in found if undeclared_name(each) in declared)
+    first = next(each for each in found if each.undeclared in declared)
     shown = [os.path.relpath(stack) for stack in declaring]
     return [first._replace(
         summary="This module is not whole without Terragrunt",
         detail=f"It does not declare {some(declared)}, because Terragrunt adds that in"
         f" {some(shown, 3)}. Ask in the directory of a unit, with this option:\n"
         f"  {shell_word(f'-chdir={shown[0]}')}"),
-        *(each for each in found if undeclared_name(each) not in declared)]
+        *(each for each in found if each.undeclared not in declared)]
 
 
 def what_is_here(directory: str) -> str:
@@ -37020,8 +37034,8 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
                   others: list[Finding]) -> Iterator[Finding]:
     """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
     for loop in loops:
-        edges, _, advice = loop.detail.partition("\n\n")
-        yield Finding("loop", "error", loop.address, "", Message(loop.summary, edges), advice)
+        edges = "\n".join(loop.detail.splitlines()[:loop.rows])
+        yield Finding("loop", "error", loop.address, "", Message(loop.summary, edges), loop.advice)
     if plan.source.is_cut_off:
         yield Finding("failed-plan", "error", "", "", INCOMPLETE, "Pass its whole text.")
     if plan.source.has_errored:
@@ -37158,44 +37172,86 @@ def used_by_all(comparisons: Iterable[Comparison], here: Snapshot) -> InputsUsed
                       accepted, names)
 
 
-def review_changes(context: Setting) -> ReviewAnswer:
-    """Review what has changed since a revision, in the stacks that the change touches."""
-    asked = asked_revisions(context)
-    here = Snapshot(context.directory)
+def answer_on_change(context: Setting, here: Snapshot, comparisons: Sequence[Comparison],
+                     with_all_causes: bool = True) -> ReviewAnswer:
+    """Return the one answer that every command and format shows of some comparisons."""
     pairs = {}
-    comparisons = []
     left_out = []
     problems = []
     ends = []
+    for compared in comparisons:
+        change = compared.observer.revisions
+        document = touched_document(change)
+        rank = {each["stack"]: each["wave"] for each in document["touched"]}
+        for pair in sorted(compared.stacks.values(), key=lambda each: rank.get(each.name, math.inf)):
+            pairs[here.name(pair.pair.stack)] = pair
+        left_out += [each._replace(stack=here.name(path_in(change.new.top, each.stack)))
+                     for each in compared.ledger.not_compared]
+        problems += new_problems_between(change)
+        ends += [each for each in document.get("not_known", ())
+                 if change.is_above and each["address"] in rank]
+    result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
+    scope = ReviewScope(None if list(pairs) == ["."] else len(pairs))
+    return ReviewAnswer(
+        with_problems_between(result, problems), scope,
+        present(not_known=ends, environment=context.options["environment"]),
+        [each._replace(stack=name) for name, pair in pairs.items()
+         for each in (pair.changes if with_all_causes else pair.told_changes(False))],
+        left_out, {name: pair.ways for name, pair in pairs.items()}, pairs,
+        used=used_by_all(comparisons, here), between=problems)
+
+
+def review_changes(context: Setting) -> ReviewAnswer:
+    """Review what has changed since a revision, in the stacks that the change touches."""
+    asked = asked_revisions(context)
+    comparisons = []
     for change in asked:
         top = change.new.top
         if not (change.new.stacks or change.new.layout.directories or change.changed
                 or os.environ.get("PRE_COMMIT")):
             raise ConfigError("No configuration files", what_is_here(top))
         others = {each.new.top for each in asked} - {top}
-        compared = context.comparison(change, {
+        comparisons.append(context.comparison(change, {
             path for path in change.changed
-            if os.path.dirname(path) in others or context.arguments and not is_inside(path, top)})
-        comparisons.append(compared)
-        document = touched_document(change)
-        rank = {each["stack"]: each["wave"] for each in document["touched"]}
-        for pair in sorted(compared.stacks.values(), key=lambda each: rank.get(each.name, math.inf)):
-            pairs[here.name(pair.pair.stack)] = pair
-        left_out += [each._replace(stack=here.name(path_in(top, each.stack)))
-                     for each in compared.ledger.not_compared]
-        problems += new_problems_between(change)
-        ends += [each for each in document.get("not_known", ())
-                 if change.is_above and each["address"] in rank]
-    result = merged_reviews((pair.directory, pair.review) for pair in pairs.values())
-    with_all_causes = context.options["format"] in ("json", "markdown")
-    scope = ReviewScope(None if list(pairs) == ["."] else len(pairs))
-    return ReviewAnswer(
-        with_problems_between(result, problems), scope,
-        present(not_known=ends, environment=context.options["environment"]),
-        [each._replace(stack=name) for name, pair in pairs.items()
-         for each in pair.told_changes(with_all_causes)],
-        left_out, {name: pair.ways for name, pair in pairs.items()}, pairs,
-        used=used_by_all(comparisons, here))
+            if os.path.dirname(path) in others or context.arguments and not is_inside(path, top)}))
+    return answer_on_change(context, Snapshot(context.directory), comparisons,
+                            with_all_causes=context.options["format"] in ("json", "markdown"))
+
+
+def stack_of_plan(change: Revisions, planned: Config) -> str:
+    """Return the directory of the stack that a plan was made for, or "" if we cannot tell."""
+    new = change.new
+    fitting = [stack for stack in new.stacks if same_blocks(new.config_of(stack), planned)]
+    if len(fitting) > 1:
+        fitting = [stack for stack in fitting if new.config_of(stack).own_text == planned.own_text]
+    if len(fitting) == 1:
+        return fitting[0]
+    return "" if change.is_above else new.top
+
+
+def with_other_stacks(context: Setting, answer: ReviewAnswer) -> ReviewAnswer:
+    """Return the review of a plan, with the forecast for all that the plan does not settle."""
+    change = context.revisions(context.options["since"])
+    if {*change.old.stacks, *change.new.stacks} <= {change.new.top}:
+        return answer
+    own = stack_of_plan(change, asked_change(context).config)
+    name = change.new.name(own) if own else "."
+    observer, stacks, ledger = context.comparison(change)
+    settled = {(name, each.address, each.kind) for each in stacks[own].not_compared} if (
+        own in stacks) else set()
+    ledger = ledger._replace(not_compared=[each for each in ledger.not_compared
+                                           if (each.stack, each.address, each.kind) not in settled])
+    others = {place: stack for place, stack in stacks.items() if place != own}
+    rest = answer_on_change(context, change.new, [Comparison(observer, others, ledger)])
+    changes = [each._replace(stack=name) for each in answer.changes or ()]
+    return rest._replace(
+        result=rest.result._replace(findings=answer.result.findings + rest.result.findings,
+                                    checked=answer.result.checked + rest.result.checked),
+        scope=ReviewScope(len(others) + 1 if others else None),
+        changes=changes + (rest.changes or []), ways={**rest.ways, name: answer.ways["."]},
+        not_compared=[*(each._replace(stack=name) for each in answer.not_compared),
+                      *rest.not_compared], of_plan=answer.shown(context.options["all"]),
+        used=rest.used._replace(accepted=[*answer.used.accepted, *rest.used.accepted]))
 
 
 def cmd_review(context: Setting) -> int:
@@ -37211,6 +37267,8 @@ def cmd_review(context: Setting) -> int:
                              " something. To fail for a module that is not here, use -strict.")
     question = review_changes if options["since"] else review_files
     answer = review_plan(context) if options["plan"] else question(context)
+    if options["plan"] and options["since"]:
+        answer = with_other_stacks(context, answer)
     repeated = grouped(answer.result.problems, lambda each: (each.summary, each.detail)).values()
     is_brief = answer.changes is not None and not whole  # the findings name each place
     context.view.diagnostics([each[0] for each in repeated] if is_brief else answer.result.problems)
@@ -37330,19 +37388,15 @@ def whole_diff(context: Setting, revisions: Revisions, since: str) -> DiffAnswer
     for text, names in grouped(filter(inside.get, inside), inside.__getitem__).items():
         order += ["", f"Inside {some(names, len(names) if whole else 3)}:",
                   *(f"  {line}".rstrip() for line in text)]
-    changes = [each for pair in change.stacks.values() for each in pair.changes]
-    findings = findings_of_diff(change.stacks.values())
-    used = inputs_used(change)
-    open_parts = [named_part(each, used) for each in left_out]
-    report = report_lines(findings, [named_change(each, used) for each in changes], open_parts,
-                          whole, partial(forecast_heading, since))
+    answer = answer_on_change(context, revisions.new, [change])
+    changes = answer.changes or []
+    report = report_lines(findings_of_diff(change.stacks.values()), answer.named_changes,
+                          answer.told_parts, whole, partial(forecast_heading, since))
     report += [] if changes or left_out or not (own or change.stacks) else ["No object changes."]
-    failures = failures_of(change.stacks.values())
-    lines = [*verdict_on(changes, open_parts, failures).lines,
-             *accepted_lines(used, whole), *report, *order,
-             *["", *used_lines(used, whole)][:-1]]
-    return DiffAnswer({**document, **forecast_document(changes, left_out, failures),
-                       **used_document(used)}, lines, errors)
+    lines = [*answer.head(False), *accepted_lines(answer.used, whole), *report, *order,
+             *["", *used_lines(answer.used, whole)][:-1]]
+    return DiffAnswer({**document, **forecast_document(changes, left_out, answer.shown(False)),
+                       **used_document(answer.used)}, lines, errors)
 
 
 def cmd_diff(context: Setting) -> int:

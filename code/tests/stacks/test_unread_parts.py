@@ -54,7 +54,8 @@ class FilesOfTerragrunt(Checked):
         return self.outcome({**STORE, "root.hcl": "locals {}", "a/terragrunt.hcl": SOURCE + text, **(more or {})})
 
     def test_a_stack_file_has_the_units_of_what_it_includes(self):
-        for name, text in (("more.hcl", block('include "i"', 'path = "more.hcl"')), ("terragrunt.autoinclude.stack.hcl", unit(1))):
+        for name, text in (("more.hcl", block('include "i"', 'path = "more.hcl"')),
+                           ("terragrunt.autoinclude.stack.hcl", unit(1))):
             self.assertEqual("replace live/a", self.outcome({**CATALOG, STACK: text, f"live/{name}": unit('"«a¦b»"')}))
 
     def test_a_stack_file_may_choose_its_row_by_the_environment(self):
@@ -82,7 +83,8 @@ class FilesOfTerragrunt(Checked):
 class ReadersThatCannotBeLoaded(Checked):
 
     def test_one_may_look_up_any_object_of_the_type(self):
-        texts = {"a/main.tf": block("aws_iam_role.r", 'name = "«one¦two»"'), "b/main.tf": block("data.aws_iam_role.r", "name = (")}
+        texts = {"a/main.tf": block("aws_iam_role.r", 'name = "«one¦two»"'),
+                 "b/main.tf": block("data.aws_iam_role.r", "name = (")}
         self.assertEqual("replace a; unreadable b", self.outcome(texts))
 
     def test_one_may_read_any_output(self):

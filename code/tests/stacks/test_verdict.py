@@ -28,6 +28,39 @@ class OneVerdict(Committed):
             self.assertRegex(text, r"\A(.*\nThis answer is incomplete|### 🟡 )")
             self.assertNotIn("No findings", text)
 
+    def verdicts(self):
+        """Return the verdict of each command in each format."""
+        signs = {"This change passes": "pass", "This change may": "risk", "This change": "fail"}
+        found = {json.loads(self.run_main(*words.split()).out)["verdict"] for words in (
+            "review -since=HEAD -json", "diff -json", "graph -since=HEAD -format=json")}
+        texts = [self.run_main(*words.split()).out for words in (
+            "diff", "review -since=HEAD", "review -since=HEAD -format=markdown", "graph -since=HEAD -format=html")]
+        texts.append(self.run_main("review", "-since=HEAD", "-format=sarif").err)
+        found |= {next(word for sign, word in signs.items() if sign in text) for text in texts}
+        return found | {{0: "pass", 3: "risk"}.get(self.run_main("review", "-since=HEAD", "-fail-on=risk").status, "fail")}
+
+    def test_every_command_and_format_has_the_same_verdict(self):
+        before = {"a/main.tf": BUCKET, "a/terragrunt.hcl": block("dependencies", 'paths = ["../b"]'),
+                  "b/main.tf": remote("1.0.0"), "b/terragrunt.hcl": "inputs = {}"}
+        self.commit(before)
+        for name, text, verdict in (("a/main.tf", BUCKET + block("terraform_data.a"), "pass"),
+                                    ("b/main.tf", remote("2.0.0"), "risk"),
+                                    ("a/main.tf", block("aws_s3_bucket.a", 'bucket = "b"'), "fail"),
+                                    ("a/main.tf", block("aws_s3_bucket.a", "bucket = var.none"), "fail"),
+                                    ("b/terragrunt.hcl", "inputs = {", "fail"),
+                                    ("b/terragrunt.hcl", block("dependencies", 'paths = ["../a"]'), "fail")):
+            self.files({**before, name: text})
+            self.assertEqual({verdict}, self.verdicts(), text)
+
+    def test_a_plan_settles_its_own_stack_and_no_other(self):
+        self.commit({"jobs/main.tf": block("terraform_data.a", "input = 1"), "store/main.tf": BUCKET})
+        self.files({"jobs/main.tf": block("terraform_data.a", "input = 2")})
+        self.done(f"-chdir={self.path('jobs')}", "plan", "-out=p")
+        status, answer = self.reviewed({"store/main.tf": block("aws_s3_bucket.a", 'bucket = "b"')}, "-plan=jobs/p")
+        self.assertEqual((2, [("jobs", "create"), ("store", "replace")]),
+                         (status, [(each["stack"], each["action"]) for each in answer["changes"]]))
+        self.assertIn("jobs", self.run_main("review", "-since=HEAD", "-plan=jobs/p", "-format=markdown").out)
+
     def test_a_settled_one_passes_under_strict(self):
         self.commit({"main.tf": BUCKET})
         status, answer = self.reviewed({"main.tf": block("aws_s3_bucket.a", 'bucket = "a"', "tags = { a = 1 }")}, "-strict")
