@@ -3351,16 +3351,22 @@ def same(left: Value, right: Value) -> bool:
     return isinstance(left, list) and isinstance(right, list) and all(map(same, left, right))
 
 
-SECRET_NAME = lazy_pattern(
-    "passw|secret|token|(private|shared|access|api)_key|credential|_sensitive|plaintext",
-    re.IGNORECASE)
+# These words before "key" name a column, a path or a public thing. Any other key may open a door.
+PLAIN_KEYS = "hash range partition sort row cache tag topology s3 object state kms crypto public"
+# The one idea of what announces a secret, in a name and inside a text.
+SECRET_WORD = "(?:{})".format("|".join([
+    "passw(?:ord|d)?|passphrase|secret|token|credentials?|_sensitive|plaintext",
+    "(?:private|shared|access|api)[_-]?key",
+    # The short words count only as the last word of a name, as in DB_PASS and signingKey.
+    r"(?:(?<![a-z])(?:pass|pwd)|[_-]key|(?-i:(?<=[a-z\d])(?:Pass|Pwd|Key)))(?![_-]?[a-z])"
+    + "".join(f"(?<!{word}key)(?<!{word}.key)" for word in PLAIN_KEYS.split())]))
+SECRET_NAME = lazy_pattern(SECRET_WORD, re.IGNORECASE)
 HIDDEN_VALUE = "(sensitive value)"
 MOST_SHOWN = 60  # values with more characters than this are truncated
 
 
 # Any address with a query may be the source of a module, even if a local value holds it.
 ADDRESS_WITH_QUERY = lazy_pattern(r"(?=[^?]*(?:://|::|\.git|\.\w+/))[^?\s]+\?\S+")
-SECRET_WORD = r"(?:passw(?:or)?d|_pass|_pwd|secret|token|_key)"
 QUOTED_WORD = r"""(?:\\+"[^"]*"?|"(?:[^"\\]|\\.)*"?|'[^']*'?)"""  # it may stand in JSON, or lack its end
 CREDENTIALS = lazy_pattern(  # the group of each choice stays, and the rest of it is hidden
     # 1. DB_PASSWORD="a b", password = "a b", --password "a b", or ('DB_PASSWORD', 'a b')
@@ -3382,10 +3388,14 @@ def without_credentials(text: str) -> str:
     return CREDENTIALS.sub(r"\1\2\3\4(hidden)", without_logins(text))
 
 
+def is_fit_to_show(name: str, text: str) -> bool:
+    """Return whether a text under a name has no secret, so that a name may be made of it."""
+    return not SECRET_NAME.search(name) and without_credentials(text) == text
+
+
 def marked_by_name(name: str, text: str) -> Value:
-    """Return a text of the settings, which is sensitive if it is named like a secret."""
-    is_secret = SECRET_NAME.search(name) or re.search(rf"(?i){SECRET_WORD}\Z", name)
-    return Sensitive(text) if is_secret and not text.startswith(("[", "{")) else text
+    """Return a text of the settings, which is sensitive if it is named like a secret or has one."""
+    return text if is_fit_to_show(name, text) else Sensitive(text)
 
 
 def secret_entries(value: Value) -> list[Value]:
@@ -6430,6 +6440,8 @@ def given_value(given: Given, variable: Block) -> Value:
     is_plain = "type" not in variable.body or (
         type_tree(variable).text in ("string", "number", "bool"))
     given_as = given.value
+    if isinstance(given_as, Sensitive):
+        return as_sensitive(given_value(given._replace(value=given_as.value), variable))
     if not given.is_text or not is_known(given_as) or holds_secret(given_as):
         return given_as
     if is_plain and unmarked(given_as) is None:
@@ -25290,6 +25302,10 @@ class Snapshot:
         options = [("var-file", name) for name in environment.var_files] + self.options_for(stack)
         inputs = unit.inputs(options) if unit else (
             Inputs(stack, self.root, disk).add_usual(options, dict(environment.env)))
+        # What the shell of the check gives is in no file, so it must not reach a comment.
+        for name, given in inputs.variables.items():
+            if given.source == f"TF_VAR_{name}" and given.source not in dict(environment.env):
+                inputs.variables[name] = given._replace(value=as_sensitive(given.value))
         on_command_line = {text.partition("=")[0] for option, text in options if option == "var"}
         for name, text in environment.vars:
             if name not in on_command_line:
@@ -29115,7 +29131,8 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
         for each in every if each.new and not (each.new.ruled_out or each.new.is_any)]
     values: dict[str, dict[str, None]] = {}
     for name, tried in wanted:
-        values.setdefault(name, {}).update(dict.fromkeys(tried))
+        values.setdefault(name, {}).update(
+            (each if is_fit_to_show(name, each) else TO_FILL_IN, None) for each in tried)
     # If nothing else tells the environments apart, each value of the main input makes one.
     main = max(values, key=lambda name: len(values[name]), default="")
     is_split = len(known) < 2 and values.get(main) and not any(each.name for each in known)
@@ -29124,7 +29141,8 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
         for choice in values[main] if is_split else [TO_FILL_IN]:
             given = {name: choice if name == main else TO_FILL_IN for name in values}
             workspace = given.pop("", "")
-            env = {**given, **dict(environment.env)}
+            env = {**given, **{name: text if is_fit_to_show(name, text) else TO_FILL_IN
+                               for name, text in environment.env}}
             if environment.block:  # what it has already is not repeated, as that may be a secret
                 env = {name: env[name] for name in env.keys() - dict(environment.env).keys()}
             found.append(environment._replace(workspace=environment.workspace or workspace,
@@ -29211,8 +29229,9 @@ def with_variable(pair: EnvironmentPair, name: str, key: str,
     """Return an environment in which get_env() gives a key, on each side whose tables have that."""
     old, new = (side._replace(env=((name, key),)) if side and keys.has(key) else None
                 for side, keys in zip((pair.old, pair.new), tables))
-    return pair._replace(name=" and ".join(filter(None, [f"{name}={key}", pair.name])),
-                         short=pair.joined_name(key), old=old, new=new)
+    shown = key if is_fit_to_show(name, key) else f"hidden-{digest(key.encode())[:4]}"
+    return pair._replace(name=" and ".join(filter(None, [f"{name}={shown}", pair.name])),
+                         short=pair.joined_name(shown), old=old, new=new)
 
 
 def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
@@ -29713,10 +29732,12 @@ def ways_by_choice(loader: SideLoader, outcome: Outcome, defaults: Mapping[str, 
         named = {*choosers[name], variable.body["default"]}
         choices.append((variable, opened[variable.name].but(is_not=named)))
     for variable, value in choices[:MOST_CHOICES]:
-        is_named = isinstance(value, str)
+        is_secret = is_set(variable, "sensitive")
+        is_named = isinstance(value, str) and not is_secret
+        default = TO_FILL_IN if is_secret else variable.body["default"]
         which = f"is {shown_text(value, variable.name)}" if is_named else "has another value"
         wanted = WantedInput(f"TF_VAR_{variable.name}",
-                             (variable.body["default"], value if is_named else TO_FILL_IN))
+                             (default, value if is_named else TO_FILL_IN))
         yield OtherWay(OtherValues({variable.name: value}), OpenKind.ASSUMPTION,
                        f"where {variable.address} {which}", (wanted,))
     if len(choices) > MOST_CHOICES:

@@ -4,6 +4,8 @@ from __future__ import annotations
 import inspect
 import json
 import random
+import subprocess
+import sys
 from unittest import mock
 
 from native import Committed, Edited, block
@@ -55,7 +57,7 @@ class OneVerdict(Committed):
     def test_a_plan_settles_its_own_stack_and_no_other(self):
         self.commit({"jobs/main.tf": block("terraform_data.a", "input = 1"), "store/main.tf": BUCKET})
         self.files({"jobs/main.tf": block("terraform_data.a", "input = 2")})
-        self.done(f"-chdir={self.path('jobs')}", "plan", "-out=p")
+        subprocess.run([sys.executable, CODE / "main.py", "plan", "-out=p"], cwd=self.path("jobs"), capture_output=True)
         status, answer = self.reviewed({"store/main.tf": block("aws_s3_bucket.a", 'bucket = "b"')}, "-plan=jobs/p")
         self.assertEqual((2, [("jobs", "create"), ("store", "replace")]),
                          (status, [(each["stack"], each["action"]) for each in answer["changes"]]))
