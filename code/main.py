@@ -5426,10 +5426,11 @@ def value_or_unknown(name: str, compute: Computation) -> Value:
 
 
 class LoopResults:
-    """What inner loops have made, by the values that went into them."""
+    """What inner loops and the locals of Terragrunt have made, by the values that went into them."""
 
     def __init__(self) -> None:
         self.results: dict[Any, Value] = {}
+        self.over_files: set[int] = set()  # the ids of the collections in there that files have made
         self.forms: dict[Any, int] = {}  # a number for each form of a collection
         self.formed: dict[int, tuple[Value, int]] = {}  # keeps values, so no id is reused
 
@@ -5859,6 +5860,8 @@ class Evaluator:
             if work.doubts > doubts or work.saw_secret:
                 return found
             known.results[key] = found
+            if reader:
+                known.over_files.add(id(found))
         return known.results[key]
 
     def loop_value(self, node: Expression, bound: Bound) -> Value:
@@ -5944,12 +5947,23 @@ class Evaluator:
             return values[0].value if isinstance(values[0], Sensitive) else values[0]
         values = [self.opened(each, name not in KEEPING_MARKS) for each in values]
         try:
-            return self.apply(name, values)
+            is_shared = name in FUNCTIONS and not loop_results().over_files.isdisjoint(map(id, values))
+            return self.apply_once(name, values) if is_shared else self.apply(name, values)
         except InvalidValue as error:
             # The real tools may return an unknown before they notice, but not for a faulty file.
             if unknowns_in(values) and not error.origin:
                 raise NotComputed from None
             raise
+
+    def apply_once(self, name: str, values: list[Value]) -> Value:
+        """Call a function on what a loop over files has made, which each call of a module repeats."""
+        known = loop_results()
+        key = name, *map(known.form_of, values)
+        if key not in known.results:
+            known.results[key] = found = self.apply(name, values)
+            if isinstance(found, COLLECTIONS):
+                known.over_files.add(id(found))
+        return known.results[key]
 
     def attempt(self, node: Expression, bound: Bound) -> Value:
         """Return the value of try() or can(). If we cannot tell what fails, it is not known."""
@@ -16277,6 +16291,7 @@ class PlanFacts:
         self.old = self.evaluator(old, lambda change: change.before) if old else None
         self.is_removed = bool(old) and not self.root.config.sources  # the whole stack is gone
         self.losses = Losses(plan, self.root, self.old)
+        self.loops: dict[Any, Term] = {}  # for ``first_equal_loop``
         self.renamed = {}  # the former name of each new block or module call
         for former, address in self.losses.renamed.items():
             gone = outermost_gone(self.root, former)
@@ -16664,6 +16679,26 @@ def outer_references(term: Term) -> list[Term] | None:
     return list(map(term.part, used))
 
 
+def first_equal_loop(facts: PlanFacts, term: Term) -> Term:
+    """Return the first "for" that goes through the same files as this one, in any call of a module.
+
+    If nothing but the files has changed for both, they have the same causes.
+    """
+    node = term.node
+    is_whole_loop = node.kind == "for" and not (term.steps or term.loops)
+    inputs = inputs_of_loop(node.source, node.start, node.end) if is_whole_loop else None
+    former = inputs and inputs.reads_files and former_module(facts, term.module)
+    if not (inputs and former):
+        return term
+    used = [term.part(Expression("reference", each)) for each in inputs.references]
+    now, then = (value_symbol([each._replace(module=module).value for each in used])
+                 for module in (term.module, former))
+    if now != then:
+        return term
+    first = facts.loops.setdefault((term.block.spot, node.source, node.start, now), term)
+    return term if first.module is term.module else first
+
+
 def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
     """Take one step back from a changed value: to its inputs, to an object, or to an edit."""
     term = lead.term
@@ -16689,6 +16724,8 @@ def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
         if choosers:
             return changed_elements(lead, blocks, choosers, term.steps[1:])
     # 6. The comparison of the revisions goes on into all inputs.
+    if facts.old and (first := first_equal_loop(facts, term)) is not term:
+        return [lead.to(first)]
     if lead.rank == SETTLED and (used := outer_references(term)) is not None:
         return list(map(lead.to, used))
     sources = sources_of(term)
@@ -20662,6 +20699,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 NO_VALUES = ("//", "description", "depends_on", "lifecycle", "validation", "precondition",
              "sensitive", "deprecated", *AFTER_THE_PLAN)  # these reach no argument of an object
 OF_WHOLE_BLOCK = ("source", "version", "provider", "providers")  # these count for each instance
+TEXT_CALL = lazy_pattern(r"\b(template)?file\s*\(")  # a checksum takes all of a file, and chooses nothing
 MOST_COMPARED_LINES = 20_000  # in a longer data file, all that has changed counts as one edit
 
 
@@ -20899,12 +20937,13 @@ def value_edits(forecast: Forecast, texts: Mapping[str, tuple[str, str]]) -> Ite
                 yield from edits_in_block(side, name, mine, other)
             if mine and name.startswith("var."):
                 yield from edits_in_input(side, new if side is old else old, mine)
-    readers = frozenset(node for node, forms in written_forms(new).items()
-                        if any(has_match(FILE_CALL, text) for text in forms)) if texts else None
+    readers = {node: "".join(forms) for node, forms in written_forms(new).items()
+               if any(has_match(TEXT_CALL, text) for text in forms)} if texts else {}
     for file, versions in texts.items():
         name = new.config.shown(os.path.relpath(file, new.inputs.files.directory))
+        naming = [node for node, text in readers.items() if os.path.basename(file) in text]
         for number, (line, text) in enumerate(edits_in_text(*versions)):
-            yield ValueEdit((file, number), f"{name}:{line}", True, readers or frozenset(),
+            yield ValueEdit((file, number), f"{name}:{line}", True, frozenset(naming or readers),
                             file=file, other_text=text)
 
 
@@ -20980,7 +21019,8 @@ class ProbeInstance(TracingInstance):
 
     def compute_for(self, node: Expression, bound: Bound) -> Value:
         """Return the value of a "for". What others have kept of it is from the real file."""
-        return self.loop_value(node, bound) if self.edit.file else super().compute_for(node, bound)
+        is_reader = self.edit.file and has_match(TEXT_CALL, node.source)
+        return self.loop_value(node, bound) if is_reader else super().compute_for(node, bound)
 
     def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. file() reads the edited file without that edit."""
@@ -23177,7 +23217,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   a change:      revisions_of, Revisions, listed_runs, observed_runs, comparison_of, Comparison,
 #                  own_stack, ComparedStack, order_change, OrderChange, Told, new_findings,
 #                  new_errors, new_problems_between
-#   its ledger:    FileAccount, Account, inputs_used
+#   its ledger:    FileAccount, Account, inputs_used, progress
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -23200,6 +23240,24 @@ KNOWN_IN_STACK_BLOCK = {"source", "path", "values", "no_dot_terragrunt_stack", "
 FEATURE_TRUTHS = {**dict.fromkeys(("1", "t", "T", "true", "True", "TRUE"), True),  # as Go reads them
                   **dict.fromkeys(("0", "f", "F", "false", "False", "FALSE"), False)}
 TAKING_VARIABLES = ["apply", "console", "destroy", "import", "plan", "push", "refresh"]
+
+
+def locals_behind(tree: Expression) -> list[str] | None:
+    """Return the locals that an expression of Terragrunt reads, or None if it reads more."""
+    paths = [each.whole for each in references_in(tree)]
+    others = {node.value for node in nodes_in(tree)
+              if node.kind == "call" and node.value not in FUNCTIONS} - {"try", "can"}
+    reads_locals = all(len(path) > 1 and path[0] == "local" for path in paths)
+    return [path[1] for path in paths] if reads_locals and not others else None
+
+
+@cached_for_one_command  # all units get the very same value, so they can share what is made of it
+def unknown_of_get_env(name: str, reason: str, is_not: frozenset[str], *default: str) -> Unknown:
+    """Return the result of a get_env() that we do not know."""
+    value = outside_value(OutsideKind.ENVIRONMENT, Origin(f"${name}", reason), STRING)
+    # Where it is not set, the default counts, so that is a part of the value.
+    value = unknown_from("get_env", [value, *default], STRING) if default else value
+    return value.but(is_not=is_not)
 
 
 class UnitFile(Evaluator):
@@ -23249,8 +23307,22 @@ class UnitFile(Evaluator):
 
     def local(self, name: str) -> Value:
         """Return a local value."""
-        return self.work.remembered(self, f"local.{name}",
-                                    partial(self.compute, tree_of(self.locals[name])))
+        return self.work.remembered(self, f"local.{name}", partial(self.computed_local, name))
+
+    def computed_local(self, name: str) -> Value:
+        """Compute a local, or take it from another unit in which all that it reads is the same."""
+        tree = tree_of(self.locals[name])
+        known = loop_results()
+        own = self.settings.text, name
+        if own not in known.results:
+            known.results[own] = locals_behind(tree)
+        inputs = known.results[own]
+        if inputs is None or not self.locals.keys() >= {*inputs}:
+            return self.compute(tree)
+        key = own, *(known.form_of(self.local(each)) for each in inputs)
+        if key not in known.results:
+            known.results[key] = self.compute(tree)
+        return known.results[key]
 
     def value(self, written: Value) -> Value:
         """Return the value of something that is written in the file."""
@@ -23338,10 +23410,8 @@ class UnitFile(Evaluator):
             environment.assumed[name] = "" if name in os.environ else default[0]
         if environment.is_any or not (name in os.environ or default):
             reason = "the pipeline may set" if environment.is_any else "is not set"
-            value = outside_value(OutsideKind.ENVIRONMENT, Origin(f"${name}", reason), STRING)
-            # Where it is not set, the default counts, so that is a part of the value.
-            value = unknown_from("get_env", [value, *default], STRING) if default else value
-            return value.but(is_not=environment.ruled_out.get(name, frozenset()))
+            is_not = environment.ruled_out.get(name, frozenset())
+            return unknown_of_get_env(name, reason, is_not, *default)
         return Sensitive(os.environ[name]) if name in os.environ else default[0]
 
 
@@ -26284,6 +26354,11 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
     labels = LabelIndex(by_label)
     needed = required & variables_of(seeds)
     has_close_files = any(file.closeness > SHARED_FILE for file in seeds)
+    is_marked = has_marker(files)
+    others = {*files} - {*seeds}
+    extras = grouped((file for file in files if file.is_common or file in others),
+                     lambda file: file.words)
+    extra_labels = LabelIndex(extras)
     found = []
     layers: set[VariableFile] = set()
     # The most specific files come first, so that we know which others they use as layers.
@@ -26303,12 +26378,11 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
         if first.closeness == OWN_FILE and not first.variables and not is_whole:
             continue
         # Shared files alone make no environment of a stack that needs a file of its own as well.
-        if first.closeness == SHARED_FILE and has_close_files and (
-                has_marker(files) or not is_whole):
+        if first.closeness == SHARED_FILE and has_close_files and (is_marked or not is_whole):
             continue
         words = {word for file in chosen for word in file.words} | PLAIN_WORDS
-        chosen += [file for file in files if file not in chosen and file.words <= words
-                   and (file.is_common or file not in seeds)]
+        chosen += [file for other in extra_labels.within(frozenset(words)) for file in extras[other]
+                   if file not in chosen]
         layers.update(chosen)
         chosen.sort(key=lambda file: (not file.is_common, file.closeness,
                                       len(file.words - PLAIN_WORDS), -file.name.count("../")))
@@ -26602,7 +26676,9 @@ class Binder:
         close = [file for file in files if file.closeness > SHARED_FILE]
         required = self.required(stack, former)
         folders = {os.path.dirname(file.name) for file in bound}
-        has_own_source = variables_of(close) & required or has_marker(close)
+        set_closely = variables_of(close)
+        is_marked = has_marker(close)
+        has_own_source = set_closely & required or is_marked
         paths = []
         for path in () if self.new.unit_in(stack) else self.offered.get(stack, ()):
             loose = self.loose(path)
@@ -26615,9 +26691,8 @@ class Binder:
             else:
                 is_beside = os.path.dirname(os.path.relpath(path, stack)) in folders
                 changes = self.changed_keys(path) if path in self.changed else set()
-                adds_change = self.declared_in(changes - variables_of(close) - {""}, stack)
-                is_sign = not has_own_source or not has_marker(close) and bool(
-                    is_beside or adds_change)
+                adds_change = self.declared_in(changes - set_closely - {""}, stack)
+                is_sign = not has_own_source or not is_marked and bool(is_beside or adds_change)
             paths += [path] if is_sign else []
         # 3. Any other changed file is one, if nothing else gives the stack a value that it needs.
         paths += [path for name in sorted(required - variables_of(files))
@@ -26643,8 +26718,10 @@ def combined_bindings(bindings: list[Binding]) -> list[list[VariableFile]]:
         rivals = [group for group in groups if group[0] & own]
         groups = [group for group in groups if not group[0] & own]
         if own:
-            groups.append((own.union(*(names for names, _ in rivals)),
-                           [each for _, members in rivals for each in members] + [binding]))
+            names, members = rivals[0] if rivals else (set(), [])
+            names.update(own, *(more for more, _ in rivals[1:]))
+            members += [*(each for _, more in rivals[1:] for each in more), binding]
+            groups.append((names, members))
     if len(groups) > 1:
         choices = islice(product(*(members for _, members in groups)), MAX_ENVIRONMENTS + 1)
         found += [[file for each in chosen for file in each.files] for chosen in choices]
@@ -27034,9 +27111,10 @@ class StackEnvironments:
         found = {each.name: each for each in pairs}
         for binding in self.bindings if self.former else ():
             name = binding.name
-            is_new = name in found and not found[name].old
-            givers = [each for each in found.values() if is_new and each.old and each.new
-                      and self.has_given_keys(each, name)]
+            if name not in found or found[name].old:
+                continue
+            givers = [each for each in found.values()
+                      if each.old and each.new and self.has_given_keys(each, name)]
             # If it cannot be run alone, it is surely a layer. Otherwise that is only possible.
             is_layer = bool(givers) and not needed <= variables_of(binding.files)
             for each in givers:
@@ -27759,6 +27837,27 @@ class RunListing:
 # the same files with the same content, and so it has the same plan.
 
 
+PROGRESS_EVERY = 10.0  # seconds
+
+
+class Progress:
+    """Says now and then where a long check is, so that a job in CI does not look stuck."""
+
+    def __init__(self) -> None:
+        self.tell: Callable[[str], None] | None = None
+        self.started = self.told = time.monotonic()
+
+    def note(self, doing: str, side: RunSide) -> None:
+        """Print what the check is doing with a stack, if the last line is long ago."""
+        now = time.monotonic()
+        if self.tell and now - self.told >= PROGRESS_EVERY:
+            self.told = now
+            self.tell(f"Still {doing} {side.tree.name(side.stack)} ({now - self.started:.0f} s)\n")
+
+
+progress = cached_for_one_command(Progress)
+
+
 def unit_reads(unit: Unit, with_guesses: bool) -> set[PathRead]:
     """Return what Terragrunt reads for a unit, whose inputs have been computed."""
     for file in {*unit.files, *unit.included.values()}:
@@ -27895,6 +27994,7 @@ class Observer:
 
     def first_touches(self, run: Run) -> list[Touch]:
         """Return the changed files that a run reads on its latest side, or on both if need be."""
+        progress().note("reading", run.latest)
         sides = [side for side in (run.new, run.old) if side]
         if not run.has_other_sides:
             sides = [side for side in sides[:1] if self.may_concern(side)]
@@ -28495,6 +28595,7 @@ def compared_runs(loader: SideLoader, run: Run, touches: list[Touch],
 
 def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]) -> Outcome:
     """Make the forecast of one run, and list what it leaves open."""
+    progress().note("comparing", run.latest)
     # 1. The forecast takes it for granted that the old side is what the state holds.
     forecast = loader.forecast(sides, touches, run.trial)
     plan = own_plan = forecast.plan()
@@ -29189,7 +29290,8 @@ def is_worth_each_key(with_any: Sequence[Outcome], plain: Sides) -> bool:
     parts = [part for each in with_any for part in each.not_compared]
     may_cost = any(each.is_risk for each in parts) or any(
         each.losers or each.outputs for each in with_any)
-    differs = bool(parts) or any(each.changes for each in with_any)
+    differs = bool(parts) or any(change.action is not Action.NO_OP
+                                 for each in with_any for change in each.changes)
     return may_cost or differs and not is_large
 
 
@@ -29695,8 +29797,11 @@ def ways_to_meet_edits(outcome: Outcome, forecast: Forecast,
                         for side in (old, new)))
     places: dict[str, None] = {}
     blocks: set[str] = set()
+    existing = {*shared_graph(old)[0], *(end.block for end in forecast.arrivals)}
     for number, key in enumerate(edits):
         is_probed = number < MOST_PROBED_EDITS
+        if all(each.is_new and existing.isdisjoint(ends_of_edit(new, each)) for each in edits[key]):
+            continue  # it reaches only what is new
         for edit in () if is_probed and ledger.is_met(key, outcome) else edits[key]:
             config = new if edit.is_new else old
             ends = frozenset(probe.blocks_that_meet(edit, if_unsure=True) if is_probed
@@ -33893,7 +33998,7 @@ def edits_behind_findings(answer: ReviewAnswer, rows: Iterable[EnvironmentRow]) 
     """Return the edited lines behind each finding on a destruction, by its ``finding_key``."""
     found: dict[Value, dict[str, None]] = {}
     for row in rows:
-        directory = answer.stacks[row.stack].directory if answer.stacks else ""
+        directory = answer.stacks[row.stack].directory if row.stack in answer.stacks else ""
         places = {each.address.replace("[*]", ""): each.edited_at for each in row.changes}
         for finding in row.findings:
             if place := places.get(finding.address):
@@ -38430,6 +38535,8 @@ def run_command(argv: Sequence[str]) -> int:
             view.hidden = without_plain_secrets
             viewpoint().directory = None if options["format"] in ("json", "sarif") else directory
         view.compact = options.get("compact-warnings", False)
+        is_in_ci = any(map(os.environ.get, ("CI", "TF_BUILD", "TF_IN_AUTOMATION")))
+        progress().tell = view.note if is_in_ci else None
         if directory and not os.path.isdir(directory):
             advice = "This is a file. Name its directory." if os.path.exists(directory) else (
                 "There is no such directory.")
