@@ -5146,6 +5146,11 @@ class NotInClone(NotComputed):
     """A file holds only a pointer of Git LFS. The argument is a digest of that pointer."""
 
 
+def checksums_in(disk: Disk, directory: str) -> dict[tuple[str, str], str]:
+    """Return an empty table for the checksums of files, which a disk keeps if nothing writes to it."""
+    return {}
+
+
 class Files:
     """The files that expressions may read: regular ones, in the repository or in its modules."""
 
@@ -5216,9 +5221,15 @@ class Files:
         return self.texts[name]
 
     def encoded(self, form: str, name: str) -> str:
-        """Return the result of a function such as filemd5()."""
+        """Return the result of a function such as filemd5(). The runs of a stack share it."""
         if (form, name) not in self.checksums:
-            self.checksums[form, name] = encoded_bytes(form, self.content(name))
+            is_plain = not (self.overlay or self.made)
+            shared = self.disk.recalled(checksums_in, self.directory) if is_plain else {}
+            if (form, name) in shared:
+                self.note(name, Access.FUNCTION)
+            else:
+                shared[form, name] = encoded_bytes(form, self.content(name))
+            self.checksums[form, name] = shared[form, name]
         return self.checksums[form, name]
 
     def exists(self, name: str) -> bool:
@@ -16291,7 +16302,7 @@ class PlanFacts:
         self.old = self.evaluator(old, lambda change: change.before) if old else None
         self.is_removed = bool(old) and not self.root.config.sources  # the whole stack is gone
         self.losses = Losses(plan, self.root, self.old)
-        self.loops: dict[Any, Term] = {}  # for ``first_equal_loop``
+        self.loops: dict[Any, tuple[Term, list[Term]]] = {}  # for ``behind_loop_over_files``
         self.renamed = {}  # the former name of each new block or module call
         for former, address in self.losses.renamed.items():
             gone = outermost_gone(self.root, former)
@@ -16679,24 +16690,29 @@ def outer_references(term: Term) -> list[Term] | None:
     return list(map(term.part, used))
 
 
-def first_equal_loop(facts: PlanFacts, term: Term) -> Term:
-    """Return the first "for" that goes through the same files as this one, in any call of a module.
+def behind_loop_over_files(facts: PlanFacts, term: Term) -> list[Term] | None:
+    """Return what may have changed a "for" for which only files differ, or None for any other term.
 
-    If nothing but the files has changed for both, they have the same causes.
+    Each call of a module may go through the same files, so all but the first lead to that one.
     """
     node = term.node
     is_whole_loop = node.kind == "for" and not (term.steps or term.loops)
     inputs = inputs_of_loop(node.source, node.start, node.end) if is_whole_loop else None
     former = inputs and inputs.reads_files and former_module(facts, term.module)
     if not (inputs and former):
-        return term
+        return None
+
+    def differs(each: Term) -> bool:
+        return value_symbol(each.value) != value_symbol(each._replace(module=former).value)
     used = [term.part(Expression("reference", each)) for each in inputs.references]
-    now, then = (value_symbol([each._replace(module=module).value for each in used])
-                 for module in (term.module, former))
-    if now != then:
-        return term
-    first = facts.loops.setdefault((term.block.spot, node.source, node.start, now), term)
-    return term if first.module is term.module else first
+    if any(map(differs, used)):
+        return None
+    key = term.block.spot, node.source, node.start, value_symbol([each.value for each in used])
+    if key not in facts.loops:
+        sources = sources_of(term)
+        facts.loops[key] = term, [*filter(differs, sources.inputs), *sources.choosers]
+    first, behind = facts.loops[key]
+    return behind if first.module is term.module else [first]
 
 
 def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
@@ -16724,8 +16740,8 @@ def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
         if choosers:
             return changed_elements(lead, blocks, choosers, term.steps[1:])
     # 6. The comparison of the revisions goes on into all inputs.
-    if facts.old and (first := first_equal_loop(facts, term)) is not term:
-        return [lead.to(first)]
+    if facts.old and (rounds := behind_loop_over_files(facts, term)) is not None:
+        return [*map(lead.to if lead.rank == SETTLED else lead.suspect, rounds)]
     if lead.rank == SETTLED and (used := outer_references(term)) is not None:
         return list(map(lead.to, used))
     sources = sources_of(term)
@@ -18161,7 +18177,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 #                  WantedInput, inputs_behind, remote_calls, WorstCase, is_for_callers, any_values,
 #                  left_at_default, Assumption, bodies_of, arguments_of, values_of_choosers,
 #                  TracingInstance, is_refreshed, is_refused, account_of_role, all_at_stake,
-#                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run
+#                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run,
+#                  blocks_with_objects
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -20990,7 +21007,8 @@ class ProbeInstance(TracingInstance):
 
     def value_of(self, block: Block) -> Value:
         """Return the value of a block, which is computed anew only if the edit reaches it."""
-        if self.plain and without_keys(self.prefix) + block.address not in self.reached:
+        is_reached = without_keys(self.prefix) + block.address in self.reached
+        if self.plain and (block.kind == "resource" or not is_reached):
             return self.plain.value_of(block)
         return super().value_of(block)
 
@@ -21037,6 +21055,22 @@ def reach_of(config: Config, nodes: frozenset[str]) -> set[str]:
     return reachable(users_in(config), *nodes) | nodes
 
 
+def is_object_node(node: str) -> bool:
+    """Return whether a node is a managed resource."""
+    return is_resource(node) and not is_data(node)
+
+
+@cached_for_one_command
+def way_to_objects(config: Config, nodes: frozenset[str]) -> set[str]:
+    """Return what ``reach_of`` does up to the first objects, with the modules around all of it.
+
+    If none of those objects differs, nothing behind them can.
+    """
+    found = reachable(users_in(config), *filterfalse(is_object_node, nodes),
+                      through=lambda node: not is_object_node(node)) | nodes
+    return found.union(*map(module_paths, found))
+
+
 def ends_of_edit(config: Config, edit: ValueEdit) -> list[str]:
     """Return where an edit would show: in objects and providers, or else in outputs.
 
@@ -21044,9 +21078,9 @@ def ends_of_edit(config: Config, edit: ValueEdit) -> list[str]:
     """
     deps, causes = shared_graph(config)
     is_handed_on = edit.other or edit.file
-    reached = (reach_of(config, edit.nodes) if is_handed_on else edit.nodes) & deps.keys()
-    objects = [node for node in reached if node in causes.missing or "provider." in node
-               or is_resource(node) and not is_data(node)]
+    reached = (way_to_objects(config, edit.nodes) if is_handed_on else edit.nodes) & deps.keys()
+    objects = [node for node in reached
+               if node in causes.missing or "provider." in node or is_object_node(node)]
     ends = objects or [node for node in reached if node.startswith("output.")]
     return sorted(ends, key=lambda node: (node not in edit.nodes, deps[node].isdisjoint(edit.nodes),
                                           node))  # the nearest is the likeliest to differ
@@ -21076,7 +21110,7 @@ class EditProbe:
         root = ProbeInstance(plain.config, with_values(plain.inputs, unset))
         root.edit = edit
         root.other = edit.other() if edit.other else None
-        root.reached = reach_of(plain.config, edit.nodes)
+        root.reached = way_to_objects(plain.config, edit.nodes)
         root.plain = plain
         return root
 
@@ -29731,6 +29765,7 @@ class EditLedger:
         self.met: set[tuple[Any, ...]] = set()  # the keys of the edits
         self.asked: Counter[tuple[Any, ...]] = Counter()  # how many runs were asked for each
         self.found: dict[Run, dict[tuple[Any, ...], list[ValueEdit]]] = {}
+        self.weighed: dict[Any, Run] = {}
         self.probe = cache(lambda forecast: EditProbe(forecast.old, forecast.new))
 
     def edits_of(self, outcome: Outcome) -> dict[tuple[Any, ...], list[ValueEdit]]:
@@ -29748,6 +29783,16 @@ class EditLedger:
         """Return whether one run meets an edit."""
         return any(any(self.probe(outcome.forecast).blocks_that_meet(edit))
                    for edit in self.edits_of(outcome).get(key, ()))
+
+    def is_first(self, outcome: Outcome, free: Document) -> bool:
+        """Return False if another run of the stack was the same once some variables are free."""
+        assert outcome.forecast
+        sides = outcome.forecast.old, outcome.forecast.new
+        values = [free.get(block.name) or side.value_of(block)
+                  for side in sides for block in side.config.of_kind("variable")]
+        key = (outcome.run.pair, outcome.run.latest.unit, sides[1].inputs.workspace,
+               value_symbol(values), frozenset(self.edits_of(outcome)))
+        return self.weighed.setdefault(key, outcome.run) == outcome.run
 
     def is_met(self, key: tuple[Any, ...], likeliest: Outcome) -> bool:
         """Return whether any run so far meets an edit."""
@@ -29791,16 +29836,17 @@ def ways_to_meet_edits(outcome: Outcome, forecast: Forecast,
                        ledger: EditLedger) -> Iterator[OtherWay]:
     """Yield the run that weighs the edits which no other run meets."""
     free = free_variables(outcome, forecast)
-    edits = ledger.edits_of(outcome) if free else {}
+    edits = ledger.edits_of(outcome) if free and ledger.is_first(outcome, free) else {}
     old, new = forecast.old.config, forecast.new.config
     probe = EditProbe(*(ModuleInstance(side, with_values(side.inputs, free))
                         for side in (old, new)))
     places: dict[str, None] = {}
     blocks: set[str] = set()
-    existing = {*shared_graph(old)[0], *(end.block for end in forecast.arrivals)}
+    existing = {*(each.address for each in old.of_kind("output", "provider")), *blocks_with_objects(old),
+                *(end.block for end in forecast.arrivals)}
     for number, key in enumerate(edits):
         is_probed = number < MOST_PROBED_EDITS
-        if all(each.is_new and existing.isdisjoint(ends_of_edit(new, each)) for each in edits[key]):
+        if all(each.is_new and existing.isdisjoint(reach_of(new, each.nodes)) for each in edits[key]):
             continue  # it reaches only what is new
         for edit in () if is_probed and ledger.is_met(key, outcome) else edits[key]:
             config = new if edit.is_new else old
