@@ -39,14 +39,14 @@ OWNERS = {
     "pagerduty": "PagerDuty", "snowflake": "snowflakedb", "tfe": "hashicorp", "vault": "hashicorp"}
 # Of these providers only the names of the types are read.
 OWNERS_WITHOUT_RULES = {"docker": ["kreuzwerker"], "ec": ["elastic"], "elasticstack": ["elastic"], "grafana": ["grafana"],
-                        "kubectl": ["gavinbunney", "alekc"], "linode": ["linode"]}
+                        "kubectl": ["gavinbunney", "alekc"], "linode": ["linode"], "nomad": ["hashicorp"]}
 PROVIDERS = [*OWNERS, *OWNERS_WITHOUT_RULES]
 SUFFIXES = {"aws": "-index",  # a third party's copy of the source, by release; the original is too large to clone
             "google": "-beta"}  # it has the same types, with more arguments
 WHOLE = ("azuread", "cloudflare", "digitalocean", "fastly", "github", "hcloud", "helm", "kubernetes", "postgresql")
 MAJORS = {"fastly": 5}  # it has had so many major releases in three years, and lock files still have the first
 DOCS = ("docs/resources/", "website/docs/r/")  # a page for each type
-LOSS_FIELDS = ("data", "spared", "drifts")  # a correction with only these needs no rules
+LOSS_FIELDS = ("data", "spared", "drifts", "guarded", "filled")  # a correction with only these needs no rules
 Releases = list[tuple[str, dict[str, Rules]]]
 
 
