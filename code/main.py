@@ -3703,6 +3703,30 @@ def is_sure_to_lack(table: Value, key: Unknown) -> bool:
     return bool(key.is_not) and isinstance(table, dict) and table.keys() <= key.is_not
 
 
+def cells_behind(value: Value) -> list[Value]:
+    """Return what a value may be, if it is a part of an unknown row of a table. Else it is itself."""
+    if operation_of(value) != "index":
+        return [value]
+    _, whole, step = value.recipe
+    tables = cells_behind(whole)
+    if isinstance(step, Unknown) and all(isinstance(each, dict) for each in tables):
+        return [row for each in tables for row in each.values()]
+    if isinstance(step, str) and all(isinstance(each, (dict, LazyObject)) for each in tables):
+        with suppress(InvalidValue):
+            return [follow(each, [step]) for each in tables]
+    return [value]
+
+
+def possible_rows(table: Value, key: Value) -> Value:
+    """Return a table without the rows that an unknown key is known not to choose."""
+    if not (isinstance(key, Unknown) and isinstance(table, dict)):
+        return table
+    cells = cells_behind(key)
+    if all(isinstance(each, str) and each in table for each in cells):
+        return {name: table[name] for name in cells}
+    return {name: table[name] for name in table if name not in key.is_not} if key.is_not else table
+
+
 INPUT_KINDS = (OutsideKind.VARIABLE, OutsideKind.WORKSPACE, OutsideKind.ENVIRONMENT)
 
 
@@ -3745,6 +3769,7 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
         elif isinstance(step, Unknown):
             if is_sure_to_lack(value, step):
                 raise MissingElement(value, step.origin.name, text)
+            value = possible_rows(value, step)
             value = unknown_from("index", [value, step], blamed=step).but(refined=True)
         elif isinstance(value, LazyObject) and isinstance(step, str):
             value = value.attribute(step)
@@ -4533,7 +4558,7 @@ def looked_up(table: Value, key: Value, *default: Value) -> Value:
     if isinstance(table, Map):
         default = tuple(convert(each, common_type([table.element])) for each in default)
     if isinstance(key, Unknown) and not is_sure_to_lack(table, key) or type(table) is Unknown:
-        return unknown_from("lookup", [table, key, *default],
+        return unknown_from("lookup", [possible_rows(table, key), key, *default],
                             blamed=key if isinstance(key, Unknown) else table)
     try:
         return follow(table, [key])
@@ -5167,16 +5192,20 @@ class Files:
         self.texts: dict[str, str] = {}
         self.checksums: dict[tuple[str, str], str] = {}
         self.reads: set[PathRead] = set()  # all that was asked for
+        self.data_reads: dict[str, set[PathRead]] = {}  # ``reads_of`` adds what data sources read
         self.unknown_paths: list[Unknown] = []  # ``reads_of`` sets what is behind its patterns
 
-    def note(self, name: str, access: Access) -> None:
-        """Record that a path was asked for. One that begins with a WILDCARD may be anywhere."""
+    def reads_for(self, name: str, access: Access) -> list[PathRead]:
+        """Return where a path is looked for. One that begins with a WILDCARD may be anywhere."""
         if name.startswith(WILDCARD):
-            self.reads.add(PathRead(name, access))
-            return
-        self.reads.add(PathRead(os.path.join(self.directory, name), access))
-        if self.overlay and not os.path.normpath(name).startswith(".."):
-            self.reads.add(PathRead(os.path.join(self.overlay, name), access))
+            return [PathRead(name, access)]
+        has_two = self.overlay and not os.path.normpath(name).startswith("..")
+        return [PathRead(os.path.join(place, name), access)
+                for place in ([self.directory, self.overlay] if has_two else [self.directory])]
+
+    def note(self, name: str, access: Access) -> None:
+        """Record that a path was asked for."""
+        self.reads.update(self.reads_for(name, access))
 
     def path(self, name: str) -> str:
         """Return where a file really is, if it may be read."""
@@ -6618,14 +6647,14 @@ AWS_SERVICES = {"ec2": ("", "ebs_"), "rds": ("",), "rds_db": ("rds_",), "logs": 
 def line_of_aws_twin(name: str) -> str:
     """Return a row for a type of awscc that says what its twin in aws holds, or "".
 
-    Their arguments differ, so no rule is taken over, and no label that depends on an argument.
+    Their arguments differ, so neither a rule nor an exception is taken over.
     """
     provider, _, rest = name.partition("_")
     twins = [rest, *(start + rest[len(service) + 1:] for service, starts in AWS_SERVICES.items()
                      if rest.startswith(f"{service}_") for start in starts)]
     for twin in twins if provider == "awscc" and is_one_type(name) else ():
         row = written_row(f"aws_{twin}")
-        if row is not None and not row.keys() & {"spared", "guarded"}:
+        if row is not None and "guarded" not in row:
             labels = [" ".join([each, *row[each]]) for each in ("data", "drifts") if each in row]
             return " | ".join([name, "unrated", *labels])
     return ""
@@ -18246,7 +18275,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 #                  left_at_default, Assumption, bodies_of, arguments_of, values_of_choosers,
 #                  TracingInstance, is_refreshed, is_refused, account_of_role, all_at_stake,
 #                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run,
-#                  blocks_with_objects
+#                  blocks_with_objects, required_keys
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -19108,6 +19137,9 @@ class ForecastInstance(ModuleInstance):
             if "faithful" in type_row(address.kind):
                 arguments = without_defaults(address.kind, arguments)
             value.recipe = (address.kind, name, arguments)
+            if self.is_new_side and address.block in self.forecast.stale:
+                value.recipe = ("read again", name, str(address))
+                value.origin = Origin(f"{address}.{name}", "may follow from a changed file")
         elif name in ("id", "arn", "self_link"):
             value.recipe = ("id", f"{address.kind}.{name}", str(address))
             value.not_null = True
@@ -19474,8 +19506,9 @@ class Forecast:
     """What a plan of the new configuration will do, if the old one is what was applied."""
 
     def __init__(self, old: Config, new: Config, inputs: Sequence[Inputs], tool: Tool,
-                 has_new_data: bool = True) -> None:
+                 has_new_data: bool = True, stale: AbstractSet[str] = frozenset()) -> None:
         self.tool = tool
+        self.stale = stale  # the data sources that may read a changed file
         self.has_new_data = has_new_data
         self.assumed_replaced: Collection[str] = ()  # in the worst case, the updates without rules
         self.moves = indexed_moves(new)
@@ -19491,7 +19524,7 @@ class Forecast:
         self.old.work = self.new.work  # a value of one side may wait for one of the other
         self.blocks = blocks_with_objects(new)
         old_blocks = blocks_with_objects(old)
-        edited = self.edited = edited_nodes(self.old, self.new, has_new_data)
+        edited = self.edited = edited_nodes(self.old, self.new, has_new_data).union(stale)
         stored = {address: body for block in old_blocks if edited or self.moves
                   for address, body in bodies_of(self.old, block).items()
                   if body.block.kind != "ephemeral"}
@@ -19932,7 +19965,7 @@ class WorstCase:
             sides = forecast.old, forecast.new
             self.forecast = Forecast(sides[0].config, sides[1].config,
                                      [side.inputs for side in sides], forecast.tool,
-                                     forecast.has_new_data)
+                                     forecast.has_new_data, forecast.stale)
             self.forecast.assumed_replaced = self.unvouched
             self.plan = self.forecast.plan()
         intended = list(removed_blocks(forecast.new.config))
@@ -20201,6 +20234,35 @@ def left_at_default(root: ModuleInstance) -> list[Block]:
     return [] if root.inputs.others else [
         each for each in root.config.of_kind("variable")
         if "default" in each.body and each.name not in root.inputs.variables]
+
+
+def sure_lookups(config: Config) -> Iterator[Expression]:
+    """Yield each table[key] of a root module that every plan evaluates, and that nothing guards."""
+    pending = [tree_of(block.body) for block in config.of_kind("local", "module", *RESOURCES)
+               if block.kind == "local" or not block.is_repeated]
+    for node in pending:  # the list grows in the loop
+        if node.kind == "index":
+            yield node
+        if node.kind == "written":
+            pending += [tree_of(item) for name, item in pairs_of(node.value)
+                        if name not in ("dynamic", "lifecycle", *AFTER_THE_PLAN)]
+        elif node.kind in ("index", "template", "tuple", "object") or (
+                node.kind == "call" and node.value in FUNCTIONS):
+            pending += node.parts
+
+
+def required_keys(root: ModuleInstance) -> dict[str, list[set[str]]]:
+    """Map each variable without a value to the keys of each table that must have a row for it."""
+    found: dict[str, list[set[str]]] = {}
+    for node in sure_lookups(root.config):
+        table, key = (partial(value_or_unknown, "a row", partial(root.compute, each))
+                      for each in node.parts)
+        chooser = key() if node.parts[1].kind == "reference" else None
+        block = isinstance(chooser, Unknown) and root.config.blocks.get(chooser.origin.name)
+        is_variable = block and block.kind == "variable" and chooser is root.value_of(block)
+        if block and is_variable and isinstance(rows := table(), dict):
+            found.setdefault(block.name, []).append({*rows})
+    return found
 
 
 def errors_for_any_inputs(forecast: Forecast) -> list[Diagnostic]:
@@ -20698,8 +20760,9 @@ def trace_functions(modules: list[TracingInstance]) -> None:
     reads |= {each._replace(access=Access.MENTION) for each in unseen if each.path != WILDCARD}
 
 
-def trace_data_source(module: TracingInstance, block: Block, with_guesses: bool) -> None:
-    """Record the paths that a data source reads, or may read."""
+def paths_of_data_source(module: TracingInstance, block: Block,
+                         with_guesses: bool) -> Iterator[tuple[str, Access]]:
+    """Yield the paths that a data source reads, or may read."""
     for name, written in block.body.items():
         is_path = bool(PATH_ARGUMENT.match(name)) and not isinstance(written, NestedBlocks)
         if name in META_ARGUMENTS or name.startswith("output_"):
@@ -20708,16 +20771,17 @@ def trace_data_source(module: TracingInstance, block: Block, with_guesses: bool)
         if is_path and FILE_SOURCE.match(block.address):
             for leaf in leaves_of(module.traced(block, name)):
                 for pattern in path_patterns(leaf) if isinstance(leaf, (str, Unknown)) else ():
-                    module.miss(pattern)
-        # 2. The data source "external" runs a command.
+                    yield pattern, Access.UNSEEN
+        # 2. The data source "external" runs a command, which may read what lies around it.
         elif with_guesses and block.type == "data.external":
-            module.miss_command(module.traced(block, name))
-            module.miss(os.path.join(module.config.directory, ".", WILDCARD), Access.HANDED)
+            around = [os.path.join(each, ".", WILDCARD) for each in ("", module.config.directory)]
+            for word in [*around, *words_in(module.traced(block, name))]:
+                yield word, Access.HANDED
         # 3. Any other may read what looks like a path.
         elif with_guesses:
             for word in words_in(module.traced(block, name)):
                 if is_path or "/" in word.removeprefix("./") or NAMING_PATH.search(str(written)):
-                    module.miss(word, Access.HANDED)
+                    yield word, Access.HANDED
 
 
 def trace_missing_module(module: TracingInstance, call: Block) -> None:
@@ -20761,7 +20825,9 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
         modules = cast("list[TracingInstance]", root.inwards())
         for module in modules:
             for block in module.config.of_kind("data"):
-                trace_data_source(module, block, with_guesses)
+                own = files.data_reads.setdefault(without_keys(module.address_of(block)), set())
+                for name, access in paths_of_data_source(module, block, with_guesses):
+                    own.update(files.reads_for(name, access))
         trace_functions(modules)
         for module in modules if with_guesses else ():
             trace_guesses(module)
@@ -20773,7 +20839,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
     files.unknown_paths = root.work.unknown_paths
     if with_guesses:
         note_mentions(files, [each.value for each in config.inputs.variables.values()])
-    return set(files.reads)
+    return files.reads.union(*files.data_reads.values())
 
 
 # --- edited values --------------------------------------------------------------------
@@ -20801,6 +20867,7 @@ class ValueEdit(NamedTuple):
     file: str = ""  # if the edit is in a file that a function reads, its full path
     other_text: Callable[[], str] | None = None
     is_input: bool = False  # whether it is in what a root variable is given
+    row: Any = None  # the ValueEdit of the new or deleted row that it is a part of
 
 
 def parsed_part(part: Value) -> Value:
@@ -20957,10 +21024,16 @@ def edits_in_block(side: ForecastInstance, node: str, block: Block,
         types = [each.pop("type", "any") for each in (mine, theirs)]
         if other and is_new and types[0] != types[1]:
             yield edit(("type",), partial(block._replace, body={**block.body, "type": types[1]}))
+    rows: dict[Path, ValueEdit] = {}
     for path, value in edited_parts(mine, theirs, (), is_new):
-        is_whole = is_in_each_object(block, path)
-        yield edit(path, None) if is_whole else (
-            edit(path, partial(block_with_part, block, path, value), value.kind))
+        if is_in_each_object(block, path):
+            yield edit(path, None)
+            continue
+        found = edit(path, partial(block_with_part, block, path, value), value.kind)
+        around = (rows.get(path[:size]) for size in range(2, len(path)))
+        yield found._replace(row=next(filter(None, around), None))
+        if value is DROPPED:
+            rows[path] = found
 
 
 def edits_in_input(side: ForecastInstance, other: ForecastInstance,
@@ -21015,7 +21088,10 @@ def value_edits(forecast: Forecast, texts: Mapping[str, tuple[str, str]]) -> Ite
     names = {node: moved_block(node, forecast.moves) if forecast.moves else node
              for node in sorted(forecast.edited) if then.block_of(node)}
     pairs = [*names.items(), *(("", node) for node in sorted(forecast.edited - {*names.values()}))]
+    calls = {moved_block(prefix.removesuffix("."), forecast.moves) for prefix in then.scopes if prefix}
     for was, node in pairs:
+        if not (was or calls.issuperset(module_paths(node))):
+            continue  # of a new call, the edit is what uses it
         former, block = then.block_of(was), now.block_of(node)
         is_edited = not (former and block) or str(former.body) != str(block.body)
         for side, name, mine, other in ((old, was, former, block), (new, node, block, former)):
@@ -21171,6 +21247,7 @@ class EditProbe:
         self.sides = {is_new: TracingInstance(side.config, side.inputs)
                       for is_new, side in ((False, old), (True, new))}
         self.plain_sign = cache(sign_of_block)
+        self.met_rows: dict[Any, bool] = {}
 
     def root_for(self, edit: ValueEdit) -> ProbeInstance:
         """Return the side that has an edit, with the other value in its place."""
@@ -21183,8 +21260,16 @@ class EditProbe:
         root.plain = plain
         return root
 
+    def meets_row(self, row: ValueEdit) -> bool:
+        """Return whether anything may differ without a row. If not, none of its values is met."""
+        if (row.key, row.nodes) not in self.met_rows:
+            self.met_rows[row.key, row.nodes] = any(self.blocks_that_meet(row, if_unsure=True))
+        return self.met_rows[row.key, row.nodes]
+
     def blocks_that_meet(self, edit: ValueEdit, if_unsure: bool = False) -> Iterator[str]:
         """Yield the blocks that would differ if the edited value were another."""
+        if edit.row and not self.meets_row(edit.row):
+            return
         plain = self.sides[edit.is_new]
         root = self.root_for(edit) if edit.other or edit.file else None
         for node in ends_of_edit(plain.config, edit):
@@ -28008,8 +28093,17 @@ class Observer:
         if self.revisions.nearby.get(self.revisions.in_new(tree, stack)):
             found = found | {PathRead(os.path.join(stack, name), Access.OWN_FILE)
                              for name in RunSide(tree, stack).states if name}
-        return found.union(*(self.named_in(tree, each) for each in found
+        return self.with_named_files(tree, found)
+
+    def with_named_files(self, side: Snapshot, reads: set[PathRead]) -> set[PathRead]:
+        """Return some reads, with the changed files that the scripts among them name."""
+        return reads.union(*(self.named_in(side, each) for each in reads
                              if each.access is Access.HANDED and WILDCARD not in each.path))
+
+    def hidden_among(self, side: RunSide, reads: set[PathRead]) -> set[Touch]:
+        """Return the changed files that some reads may reach without the forecast seeing them."""
+        hidden = {each for each in reads if each.access.is_hidden}
+        return {*self.changed_among(side, self.with_named_files(side.tree, hidden))}
 
     @cached_for_one_command
     def named_in(self, side: Snapshot, script: PathRead) -> set[PathRead]:
@@ -28404,6 +28498,23 @@ def edited_releases(sides: Sides) -> list[tuple[str, Release, Release]]:
     return found
 
 
+def without_new_keys(sides: Sides, inputs: Sequence[Inputs]) -> Sequence[Inputs]:
+    """Return the inputs of both sides, where no unknown variable chooses a row that is new.
+
+    The old revision cannot be planned with such a key, so that environment has nothing to lose.
+    """
+    roots = [*map(TracingInstance, sides, inputs)]
+    then = required_keys(roots[0])
+    now = required_keys(roots[1]) if then else {}
+    values = {}
+    for name in then.keys() & now.keys():
+        old, new = (root.value_of(root.config.blocks[f"var.{name}"]) for root in roots)
+        before, after = set.intersection(*then[name]), set.intersection(*now[name])
+        if before < after and value_symbol(old) == value_symbol(new):  # else a row may be renamed
+            values[name] = new.but(is_not={*new.is_not, *after - before})
+    return [with_values(each, values) for each in inputs] if values else inputs
+
+
 class SideLoader:
     """Loads both sides of the runs of a stack, with the modules that -get brings for them."""
 
@@ -28586,8 +28697,14 @@ class SideLoader:
             reads[run.old], reads[run.new] = without_one_sided(both, sides)
         return observer.touches_among(run, reads)
 
-    def forecast(self, sides: Sides, touches: Sequence[Touch],
-                 trial: OtherValues | None) -> Forecast:
+    def stale_sources(self, run: Run, sides: Sides, touches: Sequence[Touch]) -> set[str]:
+        """Return the data sources that may read a changed file, so that their result changes."""
+        hidden = {each for each in touches if each.access.is_hidden}
+        return {node for side, config in zip((run.old, run.new), sides) if side and hidden
+                for node, reads in config.inputs.files.data_reads.items()
+                if hidden & self.observer.hidden_among(side, reads)}
+
+    def forecast(self, run: Run, sides: Sides, touches: Sequence[Touch]) -> Forecast:
         """Return the forecast for two sides, which has not compared anything yet."""
         old, new = sides
         has_moved = self.pair.former not in ("", self.revisions.in_old(self.pair.stack))
@@ -28595,10 +28712,11 @@ class SideLoader:
             each.is_on_the_way or each.access not in (Access.ROOT, Access.MODULE)
             for each in touches)
         inputs = old.inputs, new.inputs
-        if trial:
+        if trial := run.trial:
             inputs = (with_values(old.inputs, trial.old_values),
                       with_values(new.inputs, trial.values))
-        return Forecast(old, new, inputs, tool_of(lock_file_of(new).text), has_new_data)
+        return Forecast(old, new, without_new_keys(sides, inputs), tool_of(lock_file_of(new).text),
+                        has_new_data, self.stale_sources(run, sides, touches))
 
     def predecessor(self, sides: Sides) -> Config:
         """Return the old files, whose problems are not the fault of this change."""
@@ -28700,7 +28818,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     """Make the forecast of one run, and list what it leaves open."""
     progress().note("comparing", run.latest)
     # 1. The forecast takes it for granted that the old side is what the state holds.
-    forecast = loader.forecast(sides, touches, run.trial)
+    forecast = loader.forecast(run, sides, touches)
     plan = own_plan = forecast.plan()
     names = loader.names_of(run.environment)
     worst = weighed(forecast, plan, names)
@@ -28724,8 +28842,8 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     # 5. A run that comes or goes has no more to tell: all its objects come, or stay behind.
     outputs: frozenset[str] = frozenset()
     if sides.old.sources and sides.new.sources:
-        parts += [*hidden_reads(loader, run, sides, touches), *unknown_settings(loader, run),
-                  *other_state(run), *other_majors(forecast)]
+        parts += [*hidden_reads(loader, run, sides, without_new_files(run, forecast, touches)),
+                  *unknown_settings(loader, run), *other_state(run), *other_majors(forecast)]
         outputs = frozenset(changed_outputs(worst.forecast, worst.plan))
     # 6. An error is the change's own if the run is sure to be made as we have compared it.
     is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
@@ -28851,6 +28969,17 @@ def files_of_opentofu(loader: SideLoader, sides: Sides,
                           f'If you use OpenTofu, commit the {LOCK_FILE} that "tofu init" writes.')
 
 
+def without_new_files(run: Run, forecast: Forecast, touches: list[Touch]) -> list[Touch]:
+    """Leave out each new file that is named after a new environment, which has nothing to lose."""
+    keys = {key for given in forecast.new.inputs.variables.values()
+            if isinstance(given.value, Unknown) for key in given.value.is_not}
+
+    def is_for_new_key(touch: Touch) -> bool:
+        is_named = not keys.isdisjoint(re.split("[/.]", run.revisions.new.name(touch.file)))
+        return is_named and not run.revisions.old.disk.exists(run.revisions.in_old(touch.file))
+    return [each for each in touches if not (each.access is Access.UNSEEN and is_for_new_key(each))]
+
+
 def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
                  touches: Sequence[Touch]) -> Iterator[NotCompared]:
     """Yield the changed files on which a plan may depend, without the forecast having seen them."""
@@ -28872,10 +29001,15 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
         paths = [sides.new.inputs.files.unknown_paths,
                  *(unit.work.unknown_paths for unit in loader.units_in(run.environment) if unit)]
         is_by_function = {*unseen} <= {each.file for each in hidden if each.access is Access.UNSEEN}
+        # The forecast takes the result of a data source as changed, and weighs what that reaches.
+        by_others = {each for side, config in zip((run.old, run.new), sides) if side
+                     for files in (config.inputs.files, side.unit and side.unit.readable) if files
+                     for each in loader.observer.hidden_among(side, files.reads)}
+        is_weighed = by_others.isdisjoint(hidden) and {*hidden} <= {*touches}
         yield NotCompared(OpenKind.MODULE_TO_FETCH if is_for_module else OpenKind.UNSEEN_READ, "",
                           f"It may read {some([*map(new.name, unseen)], 2)} in a way that minigraph"
                           " cannot follow.", Remedy.GET if is_for_module else Remedy.PLAN,
-                          files=tuple(unseen),
+                          files=tuple(unseen), stakes=() if is_weighed else None,
                           wanted=inputs_behind(paths, sides.new) if is_by_function else ())
     if alternatives:
         yield other_values_part(loader.observer, run, alternatives)
@@ -29524,6 +29658,12 @@ class ComparedStack:
         has_others = any(self.environments) or any(each.name for each in self.listed.pairs)
         return {**found, "": UNNAMED if has_others else ""}
 
+    @cached_property
+    def telling_outcomes(self) -> list[Outcome]:
+        """Those whose doubts the answer keeps. New settings end the doubts of all others."""
+        return [each for each in self.outcomes
+                if each.run.environment.is_declared or not self.listed.now]
+
     def only_in(self, choice: EnvironmentChoice) -> ComparedStack:
         """Return the stack in one environment. If we cannot tell which that is, all of them stay."""
         pairs = [*(each.run.environment for each in self.outcomes), *self.listed.every,
@@ -29788,6 +29928,7 @@ class OtherWay(NamedTuple):
     condition: str  # it completes "It may be lost ...", as in 'where var.stage is "prod"'
     wanted: tuple[WantedInput, ...] = ()
     blocks: AbstractSet[str] | None = None  # those about which it tells something, if not all
+    outcome: Outcome | None = None  # its comparison, if that has been made already
 
 
 def is_off(variable: Block) -> bool:
@@ -29809,6 +29950,15 @@ def tried(loader: SideLoader, outcome: Outcome, trial: OtherValues) -> Outcome:
     assert outcome.forecast
     sides = Sides(outcome.forecast.old.config, outcome.forecast.new.config)
     return compare_run(loader, outcome.run._replace(trial=trial), sides, outcome.touches)
+
+
+def fates_in(outcome: Outcome) -> Iterator[tuple[str, TrialFate]]:
+    """Yield each old block that a run changes, with each of its fates. The worst come last."""
+    changes = [each for each in outcome.own_plan.changes if not each.is_data]
+    yield from ((each.block, TrialFate.CHANGED) for each in changes
+                if each.action.destroys or each.action in (Action.UPDATE, Action.UNDECIDED))
+    yield from ((each.block, TrialFate.DESTROYED) for each in changes if each.action.destroys)
+    yield from ((block, TrialFate.LOST) for block in outcome.losers)
 
 
 def changed_texts(outcome: Outcome, forecast: Forecast) -> dict[str, tuple[str, str]]:
@@ -29901,37 +30051,58 @@ def free_variables(outcome: Outcome, forecast: Forecast) -> Document:
     return found
 
 
-def ways_to_meet_edits(outcome: Outcome, forecast: Forecast,
-                       ledger: EditLedger) -> Iterator[OtherWay]:
+def blocks_that_would_meet(probe: EditProbe, edit: ValueEdit, is_probed: bool) -> set[str]:
+    """Return the nodes that an edit may change if the variables have any values."""
+    config = probe.sides[edit.is_new].config
+    ends = frozenset(probe.blocks_that_meet(edit, if_unsure=True) if is_probed
+                     else ends_of_edit(config, edit))
+    if any("provider." in node for node in ends):
+        return {*shared_graph(config)[0]}
+    outputs = {node for node in reach_of(config, edit.nodes) if node.startswith("output.")}
+    return reach_of(config, ends) | outputs if ends else set()
+
+
+def ways_to_meet_edits(loader: SideLoader, outcome: Outcome, ledger: EditLedger,
+                       shown: AbstractSet[tuple[str, TrialFate]]) -> Iterator[OtherWay]:
     """Yield the run that weighs the edits which no other run meets."""
-    free = free_variables(outcome, forecast)
-    edits = ledger.edits_of(outcome) if free and ledger.is_first(outcome, free) else {}
-    old, new = forecast.old.config, forecast.new.config
-    probe = EditProbe(*(ModuleInstance(side, with_values(side.inputs, free))
-                        for side in (old, new)))
+    forecast = outcome.forecast
+    assert forecast
+    free = OtherValues(free_variables(outcome, forecast))
+    if not (free.values and ledger.is_first(outcome, free.values)):
+        return
+    old, new = sides = forecast.old, forecast.new
+    probe = EditProbe(*(ModuleInstance(side.config, with_values(side.inputs, free.values))
+                        for side in sides))
+
+    def with_moves(nodes: set[str]) -> set[str]:
+        return nodes | {moved_block(node, forecast.moves) for node in nodes if forecast.moves}
+    # An edit is worth following only if it reaches one of these. The trial narrows them down.
+    at_stake = with_moves({*blocks_with_objects(old.config),
+                           *(each.address for each in new.config.of_kind("output"))})
+    trial = None
     places: dict[str, None] = {}
     blocks: set[str] = set()
-    existing = {*(each.address for each in old.of_kind("output", "provider")), *blocks_with_objects(old),
-                *(end.block for end in forecast.arrivals)}
-    for number, key in enumerate(edits):
-        is_probed = number < MOST_PROBED_EDITS
-        if all(each.is_new and existing.isdisjoint(reach_of(new, each.nodes)) for each in edits[key]):
-            continue  # it reaches only what is new
-        for edit in () if is_probed and ledger.is_met(key, outcome) else edits[key]:
-            config = new if edit.is_new else old
-            ends = frozenset(probe.blocks_that_meet(edit, if_unsure=True) if is_probed
-                             else ends_of_edit(config, edit))
-            if any("provider." in node for node in ends):
-                ends = frozenset(shared_graph(config)[0])
-            if ends:
-                places[edit.place] = None
-                blocks |= reach_of(config, ends)
-                blocks |= {node for node in reach_of(config, edit.nodes)
-                           if node.startswith("output.")}
+    followed = 0
+    for key, edits in ledger.edits_of(outcome).items():
+        reach = set().union(*(reach_of(sides[each.is_new].config, each.nodes) for each in edits))
+        is_for_all = any("provider." in node for node in reach)
+        if not at_stake or at_stake.isdisjoint(with_moves(reach)) and not is_for_all:
+            continue
+        followed += 1
+        if followed <= MOST_PROBED_EDITS and ledger.is_met(key, outcome):
+            continue
+        if not trial:
+            trial = tried(loader, outcome, free)
+            at_stake = {block for block, fate in fates_in(trial) if (block, fate) not in shown}
+            at_stake |= {f"output.{name}" for name in trial.outputs - outcome.outputs}
+        for edit in edits if at_stake else ():
+            met = with_moves(blocks_that_would_meet(probe, edit, followed <= MOST_PROBED_EDITS))
+            places.update({edit.place: None} if met & at_stake else {})
+            blocks |= met
+            at_stake -= met
     if places:
-        blocks |= {moved_block(node, forecast.moves) for node in blocks if forecast.moves}
         how = f"by the edit at {some([*places], 2)}, which shows in no known environment"
-        yield OtherWay(OtherValues(free), OpenKind.ASSUMPTION, how, blocks=blocks)
+        yield OtherWay(free, OpenKind.ASSUMPTION, how, blocks=blocks, outcome=trial)
 
 
 def ways_by_choice(loader: SideLoader, outcome: Outcome, defaults: Mapping[str, Block],
@@ -29965,8 +30136,8 @@ def ways_by_choice(loader: SideLoader, outcome: Outcome, defaults: Mapping[str, 
                        f"in one of over {MOST_CHOICES} choices, which are too many to try")
 
 
-def other_ways_to_run(stack: ComparedStack, outcome: Outcome, forecast: Forecast,
-                      ledger: EditLedger) -> Iterator[OtherWay]:
+def other_ways_to_run(stack: ComparedStack, outcome: Outcome, forecast: Forecast, ledger: EditLedger,
+                      shown: AbstractSet[tuple[str, TrialFate]]) -> Iterator[OtherWay]:
     """Yield the other ways to run a stack that are worth a comparison, the sharpest first."""
     listed = stack.listed
     behind = defaults_that_matter(forecast)
@@ -29988,17 +30159,9 @@ def other_ways_to_run(stack: ComparedStack, outcome: Outcome, forecast: Forecast
     if texts:
         yield from ways_by_choice(stack.loader, outcome, texts, stack.outcomes)
     # 3. Whatever else keeps an edit from showing, another value of some variable may end it.
-    if not (listed.then or listed.is_chosen or outcome.errors):
-        yield from ways_to_meet_edits(outcome, forecast, ledger)
-
-
-def fates_in(outcome: Outcome) -> Iterator[tuple[str, TrialFate]]:
-    """Yield each old block that a run changes, with each of its fates. The worst come last."""
-    changes = [each for each in outcome.own_plan.changes if not each.is_data]
-    yield from ((each.block, TrialFate.CHANGED) for each in changes
-                if each.action.destroys or each.action in (Action.UPDATE, Action.UNDECIDED))
-    yield from ((each.block, TrialFate.DESTROYED) for each in changes if each.action.destroys)
-    yield from ((block, TrialFate.LOST) for block in outcome.losers)
+    is_telling = any(each is outcome for each in stack.telling_outcomes)
+    if is_telling and not (listed.then or listed.is_chosen or outcome.errors):
+        yield from ways_to_meet_edits(stack.loader, outcome, ledger, shown)
 
 
 def part_of_trial(way: OtherWay, forecast: Forecast, block: str, fate: str) -> NotCompared:
@@ -30045,7 +30208,7 @@ def is_impossible(way: OtherWay, trial: Outcome) -> bool:
 
 def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
     """Return a stack with what the change would do besides, if it were run with other values."""
-    shown = {each for outcome in stack.outcomes for each in fates_in(outcome)}
+    shown = {each for outcome in stack.telling_outcomes for each in fates_in(outcome)}
     shown |= {(error.address, TrialFate.FAILED) for each in stack.outcomes if each.forecast
               for error in errors_of_forecast(each.forecast)}
     outcomes = []
@@ -30055,9 +30218,9 @@ def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
         outputs = set(outcome.outputs)
         has_both = forecast and forecast.old.config.sources and forecast.new.config.sources
         try:
-            for way in other_ways_to_run(stack, outcome, forecast, ledger) if (
+            for way in other_ways_to_run(stack, outcome, forecast, ledger, shown) if (
                     forecast and has_both and forecast.affected) else ():
-                trial = tried(stack.loader, outcome, way.trial)
+                trial = way.outcome or tried(stack.loader, outcome, way.trial)
                 if is_impossible(way, trial):
                     continue
                 parts += news_of_trial(way, trial, shown)
@@ -30405,6 +30568,49 @@ VALUE_FOLLOWS = lazy_pattern(r"(?i)(:|: *[|>]-?|name: *\W?TF_VAR_\w+\W?)\Z")  # 
 ASSIGNED_NAME = lazy_pattern(r"(?<![\w-])([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
 
 
+RUNS_TERRAFORM = lazy_pattern(  # or may, through a job that another repository has
+    r"(?i)terraform|tofu|terragrunt|terramate|atlantis|\btf(\b|_)|-var\b|/workflows/\S+@|\binclude:"
+    r"|\btemplate:")
+RUNNERS = {"makefile": "make", "justfile": "just", "taskfile.yml": "task", "taskfile.yaml": "task"}
+
+
+@cached_for_one_command
+def files_that_lead_to_terraform(side: Snapshot) -> set[str]:
+    """Return the scripts, workflows and files of the environment whose variables may reach a stack."""
+    whole = side.whole
+    texts = {}
+    for path in (os.path.join(place, name) for place, names in whole.listed.items() for name in names):
+        with suppress(OSError):
+            if PIPELINE_FILES.search(f"/{whole.name(path)}"):
+                texts[path] = decoded_text(whole.disk.read(path)).lower()
+    words = {path: set(re.findall(r"[\w.-]+", text)) for path, text in texts.items()}
+    above = {place for stack in whole.stacks for place in (stack, *directories_above(stack))}
+
+    def names(caller: str, path: str) -> bool:
+        place, name = os.path.split(path)
+        is_there = os.path.basename(place).lower() in words[caller]
+        if name.lower() in RUNNERS:
+            is_near = is_there or place in (whole.top, os.path.dirname(caller))
+            return is_near and RUNNERS[name.lower()] in words[caller]
+        return is_there if name.startswith("action.") else name.lower() in words[caller]
+    # 1. It runs Terraform, is named as if it did, or calls a file that does.
+    found = [path for path, text in texts.items() if RUNS_TERRAFORM.search(text)
+             or re.search(r"(?i)apply|plan|deploy|infra|terraform", os.path.basename(path))]
+    rest = texts.keys() - found
+    for path in found:  # the list grows in the loop
+        found += (callers := [each for each in rest if names(each, path)])
+        rest.difference_update(callers)
+    # 2. One of those may read it in. A shell may do so by itself, in or above a stack.
+    for path in rest:
+        is_read = os.path.basename(path).lower() not in RUNNERS and any(
+            names(each, path) for each in found if each not in rest)
+        is_settings = re.search(r"(?i)\.env\Z|/\.?env[^/]*\Z", path) and any(
+            place in above for place in islice(directories_above(path), 1 if "/.env" in path else 2))
+        if is_read or is_settings or os.path.dirname(path) in whole.stacks:
+            found.append(path)
+    return {*found}
+
+
 class PipelineEdits:
     """Finds the changed lines that set what a stack gets from outside. It interprets no pipeline."""
 
@@ -30517,9 +30723,17 @@ class PipelineEdits:
                 return tuple(sorted(outcome.losers)) or None
         return () if runs else None
 
+    def is_pipeline(self, path: str) -> bool:
+        """Return False for a script of the application, whose variables reach no stack."""
+        is_script = PIPELINE_FILES.search(f"/{os.path.relpath(path, self.new.root)}")
+        return not is_script or path in files_that_lead_to_terraform(self.new) or (
+            self.binder.in_old(path) in files_that_lead_to_terraform(self.old))
+
     def takers_of(self, path: str, name: str) -> list[tuple[str, str]]:
         """Return the stacks and the variables for which the lines of a file may set a name."""
         then, now = (" ".join(side.get(name, ())) for side in self.sides[path])
+        if name in self.takers and not (HANDED_VARIABLE.search(then + now) or self.is_pipeline(path)):
+            return []
         # A file of variables wins over everything but -var.
         found = [each for each in self.takers.get(name, ())
                  if "-var" in then + now or not self.is_set_by_file(*each)]
@@ -31072,7 +31286,7 @@ def compared_stacks(observer: Observer, downloads: Downloads | None) -> dict[str
     """Return the stacks with a run that is not cleared, by their directory."""
     stacks = [stack_compared(observer, pair, runs, downloads)
               for pair, runs in grouped(observer.touched, lambda run: run.pair).items()]
-    ledger = EditLedger(each for stack in stacks for each in stack.outcomes)
+    ledger = EditLedger(each for stack in stacks for each in stack.telling_outcomes)
     return {stack.pair.stack: with_other_ways(stack, ledger) for stack in stacks}
 
 
