@@ -12174,6 +12174,9 @@ def blocks_before_read(plan: Plan, node: str) -> set[str]:
     for around in plan.modules_with(node)[:1]:
         for module, use in around.waits_of(block):
             target = without_keys(module.prefix) + reference_target(use.reference, module.config)
+            call = module.config.blocks.get(use.reference.target)
+            if call and call.kind == "module" and call.is_repeated and use.reference.whole[2:]:
+                continue  # OpenTofu does not find one instance of a module here, and reads at once
             named.add(target)
             if module is not around or target not in plan.stack.resources:
                 starts.add(target)

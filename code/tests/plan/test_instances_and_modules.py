@@ -143,6 +143,12 @@ class DataSources(Engine):
         self.root(text % 2)
         self.assertIn("a (destroy)>data.local_file.d", self.waits())
 
+    def test_it_waits_for_a_module_but_not_for_one_instance_of_it(self):
+        for name, waits in (("module.m", True), ("module.m[0]", False)):
+            self.root(call("m", "count = 1") + block("data.local_file.d", 'filename = "main.tf"', f"depends_on = [{name}]"),
+                      m=PAIR)
+            self.assertEqual(waits, "read " in self.actions())
+
     def test_a_late_one_sees_the_new_file_and_does_not_own_it(self):
         self.applied(file("a", '"new"') + block("data.local_file.d", "filename = local_file.a.filename")
                      + file("b", "data.local_file.d.content"))
