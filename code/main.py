@@ -59,8 +59,8 @@ Contents (search for the name of a section; each uses only what stands above it,
            the environments of a stack · the runs of a change · the runs that a change touches ·
            the outputs that a stack reads · one run in two revisions · assumptions about one stack ·
            one stack in two revisions · other ways to run a stack · what is open between stacks ·
-           assumptions about the cloud and the pipeline · the ledger · choosing an environment ·
-           comparing two snapshots
+           assumptions about the cloud and the pipeline · accepting a risk · the ledger ·
+           choosing an environment · comparing two snapshots
   LOGS     the log of an apply · what decided how long an apply took · what an edge costs ·
            what an error says · what a failed apply left · why a step has failed
   SHOW     states and plans as JSON · values as text · plans and states as text · errors and
@@ -9278,7 +9278,6 @@ RESERVED = {"source", "version", "count", "for_each", "depends_on", "providers",
             "locals", "provider", "_"}  # module blocks use these names, so variables cannot
 
 
-
 def unexpected(body: Body, names: list[str], path: Path) -> Flaws:
     """Yield a problem for each argument that is not one of the allowed ``names``."""
     for name in body:
@@ -9433,7 +9432,6 @@ def check_once(config: Config) -> Iterator[Diagnostic]:
                 if first is not spot:
                     yield Diagnostic(f"Duplicate {name} block",
                                      f"The first one is at {config.line_of(first)}.", spot)
-
 
 
 def check_reference(config: Config, use: Use) -> Diagnostic | None:
@@ -9815,6 +9813,43 @@ class Message(str):
                        subject=self.subject, because=self.because, environments=environments)
 
 
+class Paste(NamedTuple):
+    """A text that some advice offers, with the place where it goes."""
+
+    file: str
+    line: int  # it goes above this line, or with 0 at the end of the file, which may be new
+    text: str
+    accepts: bool = False  # whether it only accepts a loss or a doubt, and does not settle it
+
+    @property
+    def place(self) -> str:
+        """The words for where it goes."""
+        return f"above {self.file}:{self.line}" if self.line else f"into {self.file}"
+
+
+class Advice(str):
+    """What to do about a finding or an open part. Like a Message, it is a text with its parts."""
+
+    pastes: tuple[Paste, ...] = ()
+    objects: tuple[Address, ...] = ()  # those whose loss it is about
+    move: Move | None = None  # the moved block that it offers
+
+    def but(self, text: str | None = None, **changes: Any) -> Advice:
+        """Return a copy with other words, or in which some fields differ."""
+        other = Advice(self if text is None else text)
+        vars(other).update(vars(self), **changes)
+        return other
+
+    def with_pastes(self, *more: Paste) -> Advice:
+        """Return the same words, with more to paste."""
+        return self.but(pastes=tuple(dict.fromkeys([*self.pastes, *more])))
+
+
+def as_advice(text: str) -> Advice:
+    """Return some advice with its parts, of which a plain text has none."""
+    return text if isinstance(text, Advice) else Advice(text)
+
+
 class Finding(NamedTuple):
     """Something that will or may go wrong."""
 
@@ -9832,6 +9867,11 @@ class Finding(NamedTuple):
         """The parts of the message. A plain text, as another program may give, is all claim."""
         is_plain = not isinstance(self.message, Message)
         return Message(self.message.removesuffix(".")) if is_plain else cast(Message, self.message)
+
+    @property
+    def advice(self) -> Advice:
+        """The fix with what it offers to paste."""
+        return as_advice(self.fix)
 
     def followed_by(self, sentence: str) -> "Finding":
         """Return the finding with one more sentence in its message."""
@@ -10392,7 +10432,7 @@ def resource_documents(state: State) -> Iterator[Document]:
 
 
 SCALAR_TEXT: dict[type, Callable[[Any], str]] = {
-    str: encode_basestring, Message: encode_basestring, int: str, Decimal: number_text,
+    **dict.fromkeys((str, Message, Advice), encode_basestring), int: str, Decimal: number_text,
     NarrowNumber: number_text, type(None): lambda _: "null", Unknown: lambda _: "null",
     bool: lambda value: "true" if value else "false"}
 
@@ -13926,7 +13966,8 @@ class Apply:
 #   its steps:     PlannedConfig, planned_configuration, real_graph, step_loops, rule_between
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
 #   its dangers:   change_findings, LOSS_RULES, way_to_read_early, what_it_had, name_places,
-#                  RULES_THAT_STOP_A_PLAN, IGNORE_MARK, word_in_comment, takes_something_along
+#                  RULES_THAT_STOP_A_PLAN, IGNORE_MARK, word_in_comment, takes_something_along,
+#                  IF_MEANT, MOST_NAMED_INSTANCES
 
 
 # --- the record of a change -----------------------------------------------------------
@@ -16092,6 +16133,7 @@ def takes_something_along(change: Planned, root: ModuleInstance, old: ModuleInst
 
 
 IGNORE_MARK = "minigraph:ignore"
+IF_MEANT = "If you mean it and have a backup"
 MOST_NAMED_INSTANCES = 30  # the advice names no more than these in a comment
 
 
@@ -16182,29 +16224,46 @@ class Losses:
             told = told.followed_by("That holds only where it exists, which the files do not tell.")
         names = (str(each).replace("[*]", "") for each in (lost[0], other))
         return nearest_spot(self.root, place, self.old), Finding(
-            rule, "error" if holders else "warning", next(names), next(names), told, fix)
+            rule, "error" if holders else "warning", next(names), next(names), told,
+            as_advice(fix).but(objects=tuple(lost)))
+
+    def has_equals(self, old: Address) -> bool:
+        """Return whether an object could as well be paired with another, or another with its pair."""
+        new = self.renamed[old]
+        is_one_of_many = max(self.looks[old.module, self.before[old].look, True],
+                             self.looks[new.module, self.after[new].look, False]) > 1
+        return is_one_of_many and old.part(-1) != new.part(-1)
+
+    @cached_property
+    def looks(self) -> Counter[Any]:
+        """Counts the equal objects of each module: under True those that go, else those that come."""
+        came = {address: each for address, each in self.after.items() if address not in self.before}
+        return Counter((address.module, each.look, side is self.gone)
+                       for side in (self.gone, came) for address, each in side.items())
 
     def renames(self, accepted: AbstractSet[Address]) -> Iterator[Located]:
         """Yield a finding for each moved block that would keep objects."""
-        looks = Counter((each.module, self.before[each].look) for each in self.renamed)
         for move, lost in fewest_moves(self.root, self.renamed, self.before).items():
             if {*lost} <= accepted:
                 continue
             old, new = (str(side).replace("[*]", "[KEY]") for side in (move.old, move.new))
             what = "it" if len(lost) == 1 else f"its {len(lost)} objects"
+            target = self.renamed[lost[0]]
+            place = target.part(0, len(move.home) + 1)
+            fix = Advice(f"moved {{\n  from = {old}\n  to   = {new}\n}}")
             if SOME_KEY in move.old.keys + move.new.keys:
                 what += ". Put in the key, which the files do not tell"
-            elif move.old.kind == "module" and old.removesuffix("[0]") == new.removesuffix("[0]"):
+            elif len(lost) == 1 and self.has_equals(lost[0]):
+                what += ". Other objects look the same from here, so only you know the right pair"
+                fix = Advice(f"Find out what {old} is called now, and write a moved block for it.")
+            else:
+                fix = fix.but(move=move, pastes=(Paste(nearest_spot(self.root, place).file, 0, fix),))
+            if move.old.kind == "module" and old.removesuffix("[0]") == new.removesuffix("[0]"):
                 what += ". OpenTofu 1.11 makes this move by itself, but Terraform does not"
-            elif len(lost) == 1 and looks[lost[0].module, self.before[lost[0]].look] > 1:
-                what += (". Other objects look the same from here, so check that this is the right"
-                         " pair")
-            target = self.renamed[lost[0]]
             yield self.finding(
                 "renamed", lost, target,
                 Message(f"{old} is destroyed, and {new} is created",
-                        f"If that is a rename, a moved block in this file keeps {what}."),
-                f"moved {{\n  from = {old}\n  to   = {new}\n}}", target.part(0, len(move.home) + 1))
+                        f"If that is a rename, a moved block in this file keeps {what}."), fix, place)
 
     def findings(self, imports: Sequence[Block], late: Mapping[str, str],
                  accepted: AbstractSet[Address]) -> Iterator[Located]:
@@ -16257,43 +16316,34 @@ class Losses:
         return (f"write the present value of {some(names)} instead of taking it from"
                 f" {some(sources, 2)}, which is replaced. Or undo the edit that replaces that")
 
-    def advice(self, lost: list[Address], imports: Sequence[Block], late: Mapping[str, str]) -> str:
-        """Return how to keep the objects of a block, and then how to accept their loss."""
+    def advice(self, lost: list[Address], imports: Sequence[Block], late: Mapping[str, str]) -> Advice:
+        """Return how to keep the objects of a block, and for a deleted one how to accept the loss."""
         address = lost[0]
         former = self.changes[lost[0]].previous
-        file = nearest_spot(self.root, address, self.old).file
-        # A block in a module, or with keys, has more objects than those that are meant.
-        comment = f"{IGNORE_MARK} REASON"
-        if str(address) != address.resource.partition("[")[0] and len(lost) <= MOST_NAMED_INSTANCES:
-            instances = ",".join(word_in_comment(str(each)) for each in lost)
-            comment = f"{IGNORE_MARK} instance={instances} REASON"
-        accept = "If you mean it and have a backup, write " + (
-            f'"//": "{comment}" into the block.' if file.endswith(".json") else
-            f'"# {comment}" above the block.')
-        if "minigraph:ignore" in self.root.config.sources.get(file, ""):
-            accept += "\nA comment that is there already needs a new reason, or other limits."
         if address in self.replaced:
             way = self.other_source(address) or way_to_keep(self.replaced[address])
             if str(address) in late:
                 way = f"let the plan read {late[str(address)]} at once, without a depends_on"
-            return f"To keep {loss_kind(address.kind).kept}, {way}.\n{accept}"
-        keep = ("To keep the object, undo the edit, or take it out of the state first:\n"
+            return Advice(f"To keep {loss_kind(address.kind).kept}, {way}.")
+        pastes = []
+        text = ("To keep the object, undo the edit, or take it out of the state first:\n"
                 f"terraform state rm {' '.join(shell_word(str(each)) for each in lost)}")
         if not term_of(self.root, address):
-            block = f"\nremoved {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
-            accept = f"If you mean it and have a backup, add to the root module:{block % 'true'}"
-            keep = ("To keep the object, put its block back, or add to the root module:"
-                    f"{block % 'false'}")
+            block = f"removed {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
+            pastes = [Paste("removed.tf", 0, block % "false"), Paste("removed.tf", 0, block % "true", True)]
+            text = (f"To keep the object, put its block back, or add to the root module:\n{pastes[0].text}"
+                    f"\n{IF_MEANT}, add to the root module:\n{pastes[1].text}")
             if former and former.block != address.block:
-                keep = f"First check the moved block that takes {former} there.\n{keep}"
+                text = f"First check the moved block that takes {former} there.\n{text}"
         label = str(self.before[address].label or "")
         for each in imports:
             target = read_address(each.address)
             name = str(each.body.get("id"))
             if target.kind == address.kind and (
                     label in name or "${" in label + name or target.resource == address.resource):
-                return f"{each.spot.file} seems to import it. {keep}\n{accept}"
-        return f"{keep}\n{accept}"
+                text = f"{each.spot.file} seems to import it. {text}"
+                break
+        return Advice(text).with_pastes(*pastes)
 
 
 def replacement_reason(change: Planned) -> str:
@@ -18108,9 +18158,6 @@ def change_findings(way: WayBack, imports: Sequence[Block] = (),
     dangers = one_a_block([*prevented_changes(plan, config), *late])
     if real_destructions(plan):
         dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
-    names = {*map(str, accepted)}
-    dangers = [each for each in dangers
-               if each.address not in names or each.rule in RULES_THAT_STOP_A_PLAN]
     for finding in dangers:
         block = config.causes.block_of(without_keys(finding.address))
         if block and is_downloaded(block.spot) and finding.rule in ("gone-while-used", "name-taken",
@@ -19313,16 +19360,20 @@ class NotCompared(NamedTuple):
     stakes: tuple[str, ...] | None = None
     # If the reason names another environment: its wording with a {} for that name, and the name.
     naming: tuple[str, str] | None = None
+    blocks: tuple[str, ...] = ()  # those that it comes from, if its address names none
+    offers: tuple[Paste, ...] = ()  # the comments that would accept it
+    accepted: str = ""  # the reason, if the change has such a comment
 
     @property
     def is_risk(self) -> bool:
-        """Whether it could cost something. Only a part that was weighed can be harmless."""
-        return self.stakes != ()
+        """Whether it could cost something that nobody has accepted. If not weighed, it could."""
+        return self.stakes != () and not self.accepted
 
     @property
-    def advice(self) -> str:
-        """The words for what settles it."""
-        return self.fix.value if isinstance(self.fix, Remedy) else self.fix
+    def advice(self) -> Advice:
+        """The words for what settles it, with all that can be pasted."""
+        words = as_advice(self.fix.value if isinstance(self.fix, Remedy) else self.fix)
+        return words.with_pastes(*self.offers)
 
 
 class Assumption(Enum):
@@ -21293,7 +21344,7 @@ class EditProbe:
 #   its findings:  LEVELS, alike, finding_from, from_outside
 #   missing order: Survey, gaps, Gap, BY_NAME, depends_on, way_to_close, Missing, race_message
 #   guesses:       Suspect, Suspicion, Clue, suspects_of, own_name, calls_an_api, MOST_GUESSES,
-#                  line_for
+#                  line_for, IGNORE, IgnoreComment, StackPlace
 
 
 # --- hidden dependencies --------------------------------------------------------------
@@ -23142,6 +23193,16 @@ def suspects_of(survey: Survey, node: str, is_destroy: bool = False) -> list[Sus
 IGNORE = r"(#|//)\s*minigraph:ignore\b"
 
 
+class AcceptedLoss(NamedTuple):
+    """A loss, another finding or a risk, with the words by which the change accepts it."""
+
+    address: str
+    reason: str
+    stack: str = "."
+    environment: str = ""
+    rule: str = "data-loss"  # that of another finding, or the kind of a risk
+
+
 class Reviewed(NamedTuple):
     """The result of a review: findings, how many resources were checked, and errors in files."""
 
@@ -23150,6 +23211,7 @@ class Reviewed(NamedTuple):
     problems: list[Diagnostic]
     missing: int = 0  # how many modules were not checked, as their files are missing
     data_sources: int = 0  # how many of the checked blocks are data sources
+    accepted: Sequence[AcceptedLoss] = ()  # the findings for which a change brings a comment
 
 
 def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
@@ -23161,9 +23223,50 @@ def file_and_line(spot: Spot, config: Config) -> tuple[str, int]:
     return spot.file, place_of(spot, config.sources[spot.file]).line
 
 
-# A limit that we took for a part of the reason would accept too much, so near misses count too.
-NARROWING = lazy_pattern(r"(?i)(stack|env|instance)(?:ironment)?s?=((?:\S*,\s*)*\S+)\s*")
-RunNames = Mapping[str, Collection[str]]  # what a "stack", an "env" and an "instance" are called
+LIMITS = ("rule", "stack", "environment", "instance", "block", "file", "edit")
+LIMIT_WORDS = lazy_pattern(r"(?<![\w.-])-*([A-Za-z_]+)\s*([=:])\s*((?:\S*,\s*)*\S+)\s*")
+RunNames = Mapping[str, Collection[str]]  # for each of the LIMITS, the names that one thing has
+UNSILENCED = (*RULES_THAT_STOP_A_PLAN, "invalid", "unused-ignore")  # no comment is offered for these
+
+
+def limit_meant_by(word: str) -> str:
+    """Return the one of the LIMITS that a word spells or nearly spells, or ""."""
+    import difflib
+    names = {**dict(zip(LIMITS, LIMITS)), "kind": "rule",
+             **dict.fromkeys(("env", "evn", "workspace", "stage"), "environment")}
+    return next(map(names.__getitem__, difflib.get_close_matches(word.lower(), names, 1, 0.75)), "")
+
+
+@cached_for_one_command
+def limits_and_reason_in(text: str) -> tuple[dict[str, list[str]], str]:
+    """Split the text of a comment. A limit that we took for its reason would accept too much, so:
+
+    1. A limit counts wherever it stands, also if it is misspelt.
+    2. Before the reason, it may have a colon. Any other WORD=VALUE there is a limit that nothing fits.
+    """
+    limits: dict[str, list[str]] = {}
+    reason = ""
+    end = 0
+    while match := LIMIT_WORDS.search(text, end):
+        reason += text[end:match.start()]
+        is_first = reason.strip() in ("", *LOSS_RULES)
+        name = limit_meant_by(match[1]) if match[2] == "=" or is_first else ""
+        if is_first and match[2] == "=" and "_" not in match[1] and match.end(1) == match.start(2):
+            name = name or match[1]
+        end = match.end() if name else match.end(2)
+        if name:
+            limits.setdefault(name, []).extend(each.strip().replace('"', "")
+                                               for each in match[3].split(","))
+        else:
+            reason += text[match.start():end]
+    return limits, (reason + text[end:]).strip()
+
+
+def comment_with(limits: Mapping[str, Iterable[str]]) -> str:
+    """Return the words of a comment that accepts one thing."""
+    words = {name: ",".join(map(word_in_comment, limits.get(name, ()))) for name in LIMITS}
+    return " ".join([IGNORE_MARK, *(f"{name}={each}" for name, each in words.items() if each),
+                     "REASON"])
 
 
 class IgnoreComment(NamedTuple):
@@ -23184,27 +23287,34 @@ class IgnoreComment(NamedTuple):
     @property
     def limits_and_reason(self) -> tuple[dict[str, list[str]], str]:
         """What words such as environment=dev limit it to, and the rest of its text."""
-        limits: dict[str, list[str]] = {}
-        text = self.text.rpartition(IGNORE_MARK)[2].strip()
-        while match := NARROWING.match(text):
-            words = (each.strip().replace('"', "") for each in match[2].split(","))
-            limits.setdefault(match[1].lower(), []).extend(words)
-            text = text[match.end():]
-        return limits, text
+        return limits_and_reason_in(self.text.rpartition(IGNORE_MARK)[2].strip())
+
+    @property
+    def reason(self) -> str:
+        """Its reason, as a report shows it."""
+        return without_credentials(self.limits_and_reason[1]) or "No reason is given."
+
+    @property
+    def is_for_any_finding(self) -> bool:
+        """Whether it can silence what the files have by themselves, such as a race."""
+        limits, _ = self.limits_and_reason
+        return not limits or "rule" in limits
 
     def is_for(self, names: RunNames) -> bool:
-        """Return whether its limits allow a stack, an environment and an instance."""
+        """Return whether its limits allow something that has these names."""
         return all(any(word_in_comment(name) in words for name in names.get(kind, ()))
                    for kind, words in self.limits_and_reason[0].items())
 
 
-class AcceptedLoss(NamedTuple):
-    """Something that a change loses for good, with the words by which it accepts that."""
+class StackPlace(NamedTuple):
+    """Where a stack is in its repository. That decides which comments count, and where one can go."""
 
-    address: str
-    reason: str
-    stack: str = "."
-    environment: str = ""
+    name: str = ""  # from the top of the repository
+    settings: str = ""  # the path of .minigraph.hcl
+    comments: Sequence[IgnoreComment] = ()  # those that the change adds to that file
+    path_of: Callable[[str], str] = str  # where a file of the stack can be edited, or ""
+    is_unit: bool = False  # whether other stacks may have the same root module
+    names_of: Callable[[str], Collection[str]] = lambda environment: [environment]
 
 
 def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
@@ -23221,21 +23331,23 @@ def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
                     file, number, " ".join(line[match.end():].split()),
                     above=above if is_alone else ())
     for scope in scopes_in(config) if files else ():
-        for block in scope.config.blocks.values():
+        for block in [*scope.config.others, *scope.config.blocks.values()]:
             place = file_and_line(block.spot, config)
             if "minigraph:ignore" in (text := str(block.body.get("//", ""))):
                 found[place] = IgnoreComment(*place, text)
             if place in found:
-                found[place] = found[place]._replace(block=(scope.config.directory, block.address))
+                name = block.address or block.kind
+                found[place] = found[place]._replace(block=(scope.config.directory, name))
     return found
 
 
 class IgnoreComments:
     """The minigraph:ignore comments of a stack, and what each of them covers."""
 
-    def __init__(self, config: Config, old: Config | None) -> None:
+    def __init__(self, config: Config, old: Config | None, place: StackPlace | None = None) -> None:
         self.config = config
         self.old = old
+        self.place = place or StackPlace()
         self.by_line = ignored_lines(config)
         self.starts = {file_and_line(block.spot, config) for scope in scopes_in(config)
                        if self.by_line for block in scope.config.blocks.values()}
@@ -23259,19 +23371,75 @@ class IgnoreComments:
         return {each for last in self.by_line.values() for each in last.with_those_above
                 if known & {(each.text, each.block), (each.text, None)}}
 
+    def fitting(self, comments: Iterable[IgnoreComment], names: RunNames,
+                environments: Sequence[str] = ()) -> list[IgnoreComment]:
+        """Return a comment for each environment of something, or none if one of them has none.
+
+        Besides the given ones, those of the settings count.
+        """
+        every = [*comments, *self.place.comments]
+        found = []
+        for name in environments or [""]:
+            own = {"stack": [self.place.name], "environment": self.place.names_of(name), **names}
+            found.append(next((each for each in every if each.is_for(own)), None))
+        return [*filter(None, found)] if all(found) else []
+
     def accepting(self, root: ModuleInstance, address: Address,
                   run: RunNames) -> IgnoreComment | None:
         """Return the comment by which the change accepts the loss of an object in a run."""
-        if not self.by_line:
+        if not (self.by_line or self.place.comments):
             return None
-        names = {**run, "instance": [str(address)]}
+        names = {**run, "rule": ["data-loss"], "instance": [str(address)], "block": [address.block]}
         found = self.covering(*file_and_line(nearest_spot(root, address), self.config))
-        return next((each for each in found if each not in self.spent and each.is_for(names)), None)
+        return next(iter(self.fitting((each for each in found if each not in self.spent), names)), None)
+
+    def offer(self, file: str, line: int, limits: RunNames, address: str) -> Paste | None:
+        """Return the comment that accepts one thing: above its block, or else in the settings."""
+        place = self.place
+        path = place.path_of(file) if line and not file.endswith(".json") else ""
+        # Other stacks may use the file too, and a call or a module stands for several blocks.
+        is_shared = place.is_unit or file.startswith("..") or not path
+        is_one_of_many = not path or module_of(address)[0] and "instance" not in limits
+        limits = {**limits, "stack": [place.name] if is_shared and "file" not in limits else [],
+                  "block": [address] if is_one_of_many else []}
+        if not (path or place.settings):
+            return None
+        return Paste(path or place.settings, line if path else 0, f"# {comment_with(limits)}", True)
+
+    def with_offer(self, finding: Finding, environments: Sequence[str]) -> Finding:
+        """Return a finding whose texts have their files, with the comment that accepts it."""
+        advice = finding.advice
+        pastes = [each._replace(file=path) for each in advice.pastes
+                  if (path := self.place.path_of(each.file)) and not path.endswith(".json")]
+        advice = advice.but(pastes=tuple(pastes))
+        if finding.rule in UNSILENCED or any(each.accepts for each in pastes):
+            return finding._replace(fix=advice)
+        limits = {"rule": [finding.rule], "environment": environments if all(environments) else ()}
+        # A block in a module, or with keys, has more objects than those that are meant.
+        objects = [*map(str, advice.objects)] if finding.rule == "data-loss" else [finding.address]
+        has_others = "[" in objects[0] or module_of(objects[0])[0] and finding.rule == "data-loss"
+        if has_others and len(objects) <= MOST_NAMED_INSTANCES:
+            limits["instance"] = objects
+        offer = self.offer(finding.file, finding.line, limits, without_keys(finding.address))
+        if finding.rule == "data-loss":
+            advice = advice.but(f"{advice}\n{self.how_to_accept(finding, limits, offer)}")
+        return finding._replace(fix=advice.with_pastes(offer) if offer else advice)
+
+    def how_to_accept(self, finding: Finding, limits: RunNames, offer: Paste | None) -> str:
+        """Return the sentence that offers a comment for a loss."""
+        comment = comment_with(limits)
+        what = f'"//": "{comment}" into' if finding.file.endswith(".json") else f'"# {comment}" above'
+        what += " the block"
+        if offer:
+            what = f'"{offer.text}" ' + ("above the block" if offer.line else offer.place)
+        has_one = IGNORE_MARK in self.config.sources.get(finding.file, "")
+        return f"{IF_MEANT}, write {what}." + (
+            "\nA comment that is there already needs a new reason, or other limits." * has_one)
 
     def accepted_in(self, way: WayBack, run: RunNames) -> dict[Address, str]:
         """Map each destroyed object whose loss a comment accepts to the reason."""
-        losses = way.facts.losses if self.by_line else None
-        return {address: comment.limits_and_reason[1]
+        losses = way.facts.losses if self.by_line or self.place.comments else None
+        return {address: comment.reason
                 for address in ([*losses.gone, *losses.replaced] if losses else ())
                 if (comment := self.accepting(way.facts.root, address, run))}
 
@@ -23285,7 +23453,7 @@ def accepted_losses(way: WayBack, by_comments: Mapping[Address, str]) -> Iterato
         if is_accepted and not change.deposed and way.facts.losses.is_holder(change.address):
             reason = by_comments.get(change.address,
                                      "A removed block names it without destroy = false.")
-            yield AcceptedLoss(change.name, without_credentials(reason) or "No reason is given.")
+            yield AcceptedLoss(change.name, reason)
 
 
 def reading_errors(config: Config) -> list[Diagnostic]:
@@ -23295,7 +23463,8 @@ def reading_errors(config: Config) -> list[Diagnostic]:
 
 
 def review_config(config: Config, losses: Sequence[Located] = (),
-                  old: Config | None = None, standing: Standing = FIRST_APPLY) -> Reviewed:
+                  old: Config | None = None, standing: Standing = FIRST_APPLY,
+                  place: StackPlace | None = None) -> Reviewed:
     """Run the checks in LOOKS, and return the findings that no minigraph:ignore silences.
 
     A loop is an error. A missing dependency is usually a warning, and ``gaps`` decides what counts
@@ -23305,9 +23474,10 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     """
     deps, causes = shared_graph(config)
     survey = Survey(deps, causes, standing)
-    comments = IgnoreComments(config, old)
+    comments = IgnoreComments(config, old, place)
     ignored = comments.by_line
     found = []
+    accepted = []
     # A comment on what holds data may acknowledge a loss that only -since or -plan can see.
     kinds = {node: read_address(node).kind for node in survey.uses if ignored}
     holders = [node for node, kind in kinds.items()
@@ -23318,13 +23488,19 @@ def review_config(config: Config, losses: Sequence[Located] = (),
     for number, (spot, finding) in enumerate(every):
         file, line = file_and_line(spot, config)
         line = line or finding.line
-        # One with limits is only for losses, and those that it accepts are not among the findings.
-        comment = next((each for each in comments.covering(file, line)
-                        if not (each.limits_and_reason[0]
-                                or number < len(losses) and each in comments.spent)), None)
+        is_of_change = number < len(losses)
+        # Limits without a rule are only for what a change does. Its lost data is settled already.
+        near = [each for each in comments.covering(file, line)
+                if (each not in comments.spent if is_of_change else each.is_for_any_finding)]
+        names = {"rule": [finding.rule], "block": [without_keys(finding.address)],
+                 "instance": [] if finding.rule == "data-loss" else [finding.address]}
+        fitting = comments.fitting(near, names, finding.parts.environments)
         stops_plan = finding.rule in RULES_THAT_STOP_A_PLAN
-        if comment and not stops_plan:
-            used.append(comment)
+        if fitting and not stops_plan:
+            used += fitting
+            accepted += [AcceptedLoss(finding.address, each.reason, rule=finding.rule)
+                         for each in fitting
+                         if each not in comments.spent and "rule" in each.limits_and_reason[0]]
         elif finding.level != IMPLIED and (stops_plan or not is_downloaded(spot)):
             found.append(finding._replace(file=file, line=line))
     in_use = {(each.file, each.line) for last in used if last for each in last.with_those_above}
@@ -23336,7 +23512,7 @@ def review_config(config: Config, losses: Sequence[Located] = (),
                 Message("minigraph:ignore has no finding to silence"),
                 "Remove this comment.", file, line))
     return Reviewed(found, len(survey.uses), reading_errors(config),
-                    len(causes.missing), sum(map(is_data, survey.uses)))
+                    len(causes.missing), sum(map(is_data, survey.uses)), [*dict.fromkeys(accepted)])
 
 
 def finding_from(item: Diagnostic, rule: str) -> Finding:
@@ -23367,6 +23543,26 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     return list(groups.values())
 
 
+def without_rival_moves(findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield findings, with a command in place of each moved block that another contradicts.
+
+    Environments and stacks share their files, and the real tools refuse two moves with one end.
+    """
+    moves = {(os.path.dirname(each.file), move.old, move.new)
+             for each in findings if (move := each.advice.move)}
+    ends = Counter((home, at, end) for home, *both in moves for at, end in enumerate(both))
+    for finding in findings:
+        advice = finding.advice
+        home = os.path.dirname(finding.file)
+        if advice.move and max(ends[home, 0, advice.move.old], ends[home, 1, advice.move.new]) > 1:
+            sides = (".".join([*advice.move.home, str(end)]) for end in advice.move[1:])
+            advice = advice.but("No moved block fits all that use this file. Run this on that state,"
+                                " and then accept the finding:\nterraform state mv "
+                                + " ".join(map(shell_word, sides)),
+                                pastes=tuple(each for each in advice.pastes if each.accepts))
+        yield finding._replace(fix=advice)
+
+
 def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
     """Return the reviews of several directories as one."""
     findings: dict[tuple[str, int, str, str], Finding] = {}
@@ -23382,13 +23578,14 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
             if finding.rule in (*LOSS_RULES, "invalid"):
                 pair += finding.message
             key = file, finding.line, finding.rule, pair
-            findings.setdefault(key, finding._replace(file=file))
+            first = findings.get(key, finding._replace(file=file))
+            findings[key] = first._replace(fix=first.advice.with_pastes(*finding.advice.pastes))
             finders.setdefault(key, []).append(directory)
     for key, finding in findings.items():  # each stack that uses a module has objects of its own
         stacks = [*dict.fromkeys(finders[key])]
         if finding.rule in LOSS_RULES and len(stacks) > 1:
             findings[key] = finding.followed_by(f"This happens in {some(stacks, 3)}.")
-    order = sorted(findings.values(),
+    order = sorted(without_rival_moves([*findings.values()]),
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
                     list(dict.fromkeys(problems)), sum(each.missing for each in modules.values()),
@@ -27172,11 +27369,9 @@ def with_short_names(pairs: list[EnvironmentPair], stack: str) -> list[Environme
     return found
 
 
-MOST_BLOCKS = 8  # environments in one piece of advice
 
-
-def blocks_to_paste(settings: RepositorySettings, stacks: Sequence[str],
-                    environments: Sequence[Environment]) -> str:
+def blocks_to_paste(side: Snapshot, stacks: Sequence[str],
+                    environments: Sequence[Environment]) -> Advice:
     """Return the advice to declare some environments, whose files have full paths.
 
     It has to name all of them, because minigraph tries no others once a stack has any.
@@ -27188,9 +27383,10 @@ def blocks_to_paste(settings: RepositorySettings, stacks: Sequence[str],
         entries = (f"{key if key.isidentifier() else written(key)} = {written(value)}"
                    for key, value in env)
         return f"  env       = {{ {', '.join(entries)} }}"
+    settings = side.own_settings
     lines = []
     names: Counter[str] = Counter()
-    for each in environments[:MOST_BLOCKS]:
+    for each in environments:
         files = [settings.name_of(path) for path in each.var_files if path != NO_FILE]
         told = [re.sub(r"\.tfvars.*", "", file) for file in files] + [each.workspace]
         told += [value for _, value in each.env if value != TO_FILL_IN]
@@ -27205,13 +27401,13 @@ def blocks_to_paste(settings: RepositorySettings, stacks: Sequence[str],
                   *([f"  var_files = {written(files)}"] if files else []),
                   *([f"  workspace = {written(each.workspace)}"] if each.workspace else []),
                   *([env_line(each.env)] if each.env else []), "}"]
-    if len(environments) > MOST_BLOCKS:
-        lines.append(f"# Declare the other {len(environments) - MOST_BLOCKS} in the same way.")
     blanks = f'. Fill in each "{TO_FILL_IN}"' if TO_FILL_IN in "".join(lines) else ""
     task = "Keep each block that is real, and add any that is missing"
+    pastes = [Paste(side.shown(settings.path), 0, "\n".join(lines))]
     if any(each.name for each in environments):
-        task = "Add these settings to its blocks"
-    return "\n".join([f"Say in {OWN_SETTINGS} how it is run. {task}{blanks}:", *lines])
+        task, pastes = "Add these settings to its blocks", []
+    return Advice("\n".join([f"Say in {OWN_SETTINGS} how it is run. {task}{blanks}:", *lines])
+                  ).with_pastes(*pastes)
 
 
 class StackEnvironments:
@@ -28518,6 +28714,34 @@ def without_new_keys(sides: Sides, inputs: Sequence[Inputs]) -> Sequence[Inputs]
     return [with_values(each, values) for each in inputs] if values else inputs
 
 
+@cached_for_one_command
+def comments_in_settings(revisions: Revisions) -> list[IgnoreComment]:
+    """Return the comments that a change adds to .minigraph.hcl, if they name a stack or a file."""
+    then, now = ([" ".join(match[2].split())
+                  for match in re.finditer(rf"{IGNORE}(.*)", side.own_settings.text)]
+                 for side in (revisions.old, revisions.new))
+    added = (IgnoreComment(OWN_SETTINGS, 0, text) for text in now if text not in then)
+    return [each for each in added if each.limits_and_reason[0].keys() & {"stack", "file"}]
+
+
+def place_of_stack(revisions: Revisions, stack: str) -> StackPlace:
+    """Return where the comments for a stack stand, and which of its files an author can edit."""
+    new = revisions.new
+    unit = new.unit_in(stack)
+    module = unit.module if unit else stack
+
+    def path_of(file: str) -> str:
+        path = path_in(module, file)
+        is_made = unit and file in unit.generated or re.search(r"/\.terra(form|grunt-\w+)/", path)
+        is_own = module and not is_made and new.disk.is_directory(os.path.dirname(path))
+        if unit and not is_made and new.disk.is_file(beside := path_in(stack, file)):
+            return new.shown(beside)  # Terragrunt copies it into the module
+        return new.shown(path) if is_own else ""
+    settings = new.own_settings
+    return StackPlace(settings.name_of(stack), new.shown(settings.path),
+                      comments_in_settings(revisions), path_of, module != stack)
+
+
 class SideLoader:
     """Loads both sides of the runs of a stack, with the modules that -get brings for them."""
 
@@ -28591,8 +28815,12 @@ class SideLoader:
 
     def names_of(self, environment: EnvironmentPair) -> RunNames:
         """Return the names by which a comment can limit itself to a run of this stack."""
-        return {"stack": [self.revisions.new.own_settings.name_of(self.pair.stack)],
-                "env": environment.names}
+        return {"environment": environment.names}
+
+    @cached_property
+    def place(self) -> StackPlace:
+        """Where the stack is in its repository."""
+        return place_of_stack(self.revisions, self.pair.stack)
 
     def has_failed(self, part: NotCompared) -> bool:
         """Return whether a part asks for a module whose download has failed, which says more."""
@@ -28824,7 +29052,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     forecast = loader.forecast(run, sides, touches)
     plan = own_plan = forecast.plan()
     names = loader.names_of(run.environment)
-    worst = weighed(forecast, plan, names)
+    worst = weighed(forecast, plan, names, loader.place)
     losses = list(possible_losses(forecast, plan, worst))
     feeders = feeding_calls(forecast, plan) if loader.downloads else set()
     # 2. So its changes are no surer than the run, and than the files that were compared.
@@ -28889,10 +29117,10 @@ def errors_of_run(loader: SideLoader, run: Run, forecast: Forecast,
     return placed(errors + errors_for_any_inputs(forecast), sides.new.sources)
 
 
-def weighed(forecast: Forecast, plan: RealPlan, run: RunNames) -> WorstCase:
+def weighed(forecast: Forecast, plan: RealPlan, run: RunNames, place: StackPlace) -> WorstCase:
     """Return the worst case of a forecast, without the losses that a comment accepts."""
     worst = WorstCase(forecast, plan)
-    comments = IgnoreComments(forecast.new.config, forecast.old.config)
+    comments = IgnoreComments(forecast.new.config, forecast.old.config, place)
     worst.losers = {each.block for each in worst.plan.changes if each.block in worst.losers
                     and not comments.accepting(forecast.new, each.address, run)}
     return worst
@@ -29448,11 +29676,11 @@ def possible_run_part(run: Run, every: Sequence[EnvironmentPair]) -> NotCompared
     stack = run.pair.stack
     latest = run.environment.latest
     files = [path_in(stack, name) for name in latest.var_files if name != NO_FILE]
-    fix = blocks_to_paste(settings, [stack], to_declare(stack, every))
+    fix = blocks_to_paste(new, [stack], to_declare(stack, every))
     if run.pair.is_possible:
         return NotCompared(OpenKind.POSSIBLE_RUN, "", "It may be applied on its own, and then this"
                            " change destroys something there.",
-                           f'If it is not, add "{settings.name_of(stack)}" to skip. {fix}')
+                           fix.but(f'If it is not, add "{settings.name_of(stack)}" to skip. {fix}'))
     if not run.is_possible and (run.environment.is_declared or run.environment.old != latest):
         return NotCompared(OpenKind.STATE, "", "It gets other files of variables. If it keeps its"
                            " state, this change destroys something.")
@@ -29640,6 +29868,7 @@ class ComparedStack:
         self.directory = self.snapshot.shown(self.new.inputs.files.directory)
         self.outcomes = outcomes
         self.parts = parts  # what is open for all its runs
+        self.for_risks: set[tuple[str, int]] = set()  # the places of the comments that accept one
 
     @cached_property
     def forecasts(self) -> dict[str, AskedChange]:
@@ -29754,44 +29983,53 @@ class ComparedStack:
 
     def dangers(self) -> list[Located]:
         """Return the findings on what the forecasts do. One that several have stands once."""
-        found: dict[tuple[str, ...], tuple[Spot, Finding, list[str]]] = {}
+        found: dict[Any, tuple[Spot, Finding, list[str]]] = {}
         for name, way in self.ways.items():
             # What is removed as a whole has no place for a comment or a block that would accept it.
             if not way.facts.root.config.sources:
                 continue
             imports = self.imports_elsewhere() if way.facts.losses.gone else []
             for spot, each in change_findings(way, imports, self.by_comments[name]):
-                *_, names = found.setdefault((each.rule, each.address, each.fix), (spot, each, []))
+                *_, names = found.setdefault((each.rule, each.address, each.fix, each.advice.objects),
+                                             (spot, each, []))
                 names.append(name)
-        return [(spot, self.in_environments(spot, finding, names))
+        return [(spot, self.in_environments(finding, names))
                 for spot, finding, names in found.values()]
 
-    def in_environments(self, spot: Spot, finding: Finding, names: list[str]) -> Finding:
-        """Return a finding that says where it holds, with a comment that is limited to there."""
+    def in_environments(self, finding: Finding, names: list[str]) -> Finding:
+        """Return a finding that says where it holds."""
         is_in_module = self.directory != self.snapshot.shown(self.pair.stack)
         short = [self.short_names[name] for name in dict.fromkeys(names)]
-        # Other stacks may use the file too, so the advised comment is for this one alone.
-        is_shared = is_in_module or spot.file.startswith("..")
-        stack = self.snapshot.own_settings.name_of(self.pair.stack)
-        limits = [f"stack={word_in_comment(stack)}"] if is_shared else []
-        if all(short):
-            limits.append(f"environment={','.join(map(word_in_comment, short))}")
         where = inputs_text(self.name if is_in_module else ".", short)
-        return finding._replace(message=finding.parts.happening(where, short),
-                                fix=finding.fix.replace(IGNORE_MARK,
-                                                        " ".join([IGNORE_MARK, *limits])))
+        return finding._replace(message=finding.parts.happening(where, short))
+
+    @cached_property
+    def comments(self) -> IgnoreComments:
+        """Its minigraph:ignore comments, which may call an environment by either of its names."""
+        def names_of(short: str) -> list[str]:
+            return [short or UNNAMED, *(name for name, each in self.short_names.items() if each == short)]
+        return IgnoreComments(self.new, self.old, self.loader.place._replace(names_of=names_of))
+
+    def with_offer(self, finding: Finding) -> Finding:
+        """Return a finding with its comment. For a loss, that names the unsure runs that have it too."""
+        block = without_keys(finding.address)
+        unsure = [self.short_names[each.run.environment.name] for each in self.outcomes
+                  if each.run.is_possible and block in each.losers and finding.rule == "data-loss"]
+        return self.comments.with_offer(finding, [*dict.fromkeys([*finding.parts.environments, *unsure])])
 
     @cached_property
     def by_comments(self) -> dict[str, dict[Address, str]]:
         """For each environment, the destructions that a comment accepts, with their reasons."""
-        return {name: IgnoreComments(change.config, change.old).accepted_in(
+        return {name: IgnoreComments(change.config, change.old, self.loader.place).accepted_in(
             self.ways[name], self.loader.names_of(self.environments[name]))
             for name, change in self.forecasts.items()}
 
     def accepted(self) -> list[AcceptedLoss]:
-        """Return what is lost for good without a finding."""
-        return [each._replace(stack=self.name, environment=name) for name, way in self.ways.items()
-                for each in accepted_losses(way, self.by_comments[name])]
+        """Return what is lost for good without a finding, and the other accepted findings."""
+        losses = [each._replace(environment=name) for name, way in self.ways.items()
+                  for each in accepted_losses(way, self.by_comments[name])]
+        others = self.review.accepted if self.comments.by_line or self.comments.place.comments else ()
+        return [each._replace(stack=self.name) for each in [*losses, *others]]
 
     def rival_environments(self) -> Iterator[str]:
         """Yield each environment whose inputs choose the state that the change gives another."""
@@ -29849,14 +30087,15 @@ class ComparedStack:
                   *self.two_owners()]
         result = review_config(new, losses, self.old,
                                standing_in((each.plan for each in self.forecasts.values()),
-                                           self.old))
-        findings = list(dict.fromkeys(result.findings))  # environments may repeat each other
+                                           self.old), self.comments.place)
+        findings = [each for each in dict.fromkeys(result.findings)  # environments may repeat one
+                    if each.rule != "unused-ignore" or (each.file, each.line) not in self.for_risks]
         if findings:
             predecessor = self.loader.predecessor(self.plain)
             findings = [] if is_unreadable(predecessor) else (  # all its problems may be old
                 new_findings(findings, review_config(predecessor).findings, new))
         errors = list(dict.fromkeys(self.errors + self.own_errors))
-        findings = findings + [finding_from(each, "invalid") for each in errors]
+        findings = [*map(self.with_offer, findings), *(finding_from(each, "invalid") for each in errors)]
         return result._replace(problems=errors, findings=findings)
 
 
@@ -29865,6 +30104,21 @@ def import_blocks(tree: Snapshot) -> list[tuple[str, Block]]:
     """Return the import blocks of a snapshot, each with its directory."""
     return [(place, block) for place in sorted(tree.layout.directories)
             for block in tree.config_in(place).others if block.kind == "import"]
+
+
+def rows_to_paste(side: Snapshot, kinds: Sequence[str]) -> Advice:
+    """Return the advice to describe some types, with a row for each that is ready to fill in."""
+    settings = side.own_settings
+    rows = [f"{kind}{' | data' * may_hold_data(kind)} | always {TO_FILL_IN}" for kind in kinds]
+    begun = re.search(r"(?m)^types\s*=\s*<<.*\n", settings.text)
+    is_first = "types" not in settings.body
+    text = "\n".join(["types = <<END", *rows, "END"] if is_first else rows)
+    line = settings.text.count("\n", 0, begun.end()) + 1 if begun else 0
+    advice = Advice(f'Describe the type under "types" in {OWN_SETTINGS}. In place of "{TO_FILL_IN}",'
+                    ' name the arguments that replace it, and drop "| data" if nothing is lost with'
+                    f" it:\n{text}")
+    fits = (is_first or begun) and settings.rows.keys().isdisjoint(kinds)
+    return advice.with_pastes(Paste(side.shown(settings.path), line, text)) if fits else advice
 
 
 def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
@@ -29880,19 +30134,25 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
                           wanted_by(stack))
     fixes = {}
     for blocks, alike in grouped(filter(wanted_by, stacks), blocks_for).items():
-        fix = blocks_to_paste(alike[0].snapshot.own_settings,
-                              [each.pair.stack for each in alike], blocks)
+        fix: str = blocks_to_paste(alike[0].snapshot, [each.pair.stack for each in alike], blocks)
         if alike[0].listed.is_chosen:  # beside -var-file, no environment of the settings counts
             names = dict.fromkeys(each.name or "TF_WORKSPACE" for each in wanted_by(alike[0]))
             fix = f"Set {some([*names], 5)} in the environment of the check."
         fixes.update(dict.fromkeys(alike, fix))
+    unknown_types = sorted({read_address(part.address).kind for stack in stacks
+                            for part in stack.not_compared
+                            if part.kind is OpenKind.UNKNOWN_TYPE and part.is_risk})
     for stack in stacks:
         for part in stack.not_compared:
             if stack.loader.downloads and part.fix is Remedy.GET:  # that has been tried
                 is_module = part.kind is OpenKind.MODULE_TO_FETCH
                 part = part._replace(kind=OpenKind.MODULE_MISSING if is_module else part.kind,
                                      fix=Remedy.PLAN)
-            yield part._replace(fix=fixes[stack], wanted=()) if part.wanted else part
+            if part.kind is OpenKind.UNKNOWN_TYPE and part.is_risk:
+                part = part._replace(fix=rows_to_paste(stack.snapshot, unknown_types))
+            # Two sets of blocks for one stack would declare its environments twice.
+            has_blocks = part.wanted or part.kind is OpenKind.POSSIBLE_RUN and stack in fixes
+            yield part._replace(fix=fixes[stack], wanted=()) if has_blocks else part
 
 
 def files_behind(touches: Sequence[Touch]) -> set[str]:
@@ -30365,7 +30625,8 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
                 OpenKind.OUTPUT, "", f"Its {noun} {some(read)}"
                 f" {'may get' if is_unsure else verb} another value, which may change"
                 f" {some(users)}{later and f', and then {later}'}.",
-                "Plan there after this apply.", stack.name, tuple(sorted(files)))
+                "Plan there after this apply.", stack.name, tuple(sorted(files)),
+                blocks=tuple(f"output.{name}" for name in read))
 
 
 @cached_for_one_command
@@ -30763,6 +31024,83 @@ class PipelineEdits:
                     yield part._replace(files=(path,), stakes=self.stakes_in(stack, variable))
 
 
+# --- accepting a risk -----------------------------------------------------------------
+# "# minigraph:ignore rule=provider The plan is empty." above a terraform block
+#   ->  NotCompared(OpenKind.PROVIDER, ..., accepted="The plan is empty.")
+
+
+def edit_mark(revisions: Revisions, files: Iterable[str]) -> str:
+    """Return a short checksum of the lines that come and go in some files, which a rebase keeps.
+
+    It leaves out comments, and the blocks that our advice adds.
+    """
+    counts: Counter[tuple[str, str]] = Counter()
+    for file in {*files} - {revisions.new.own_settings.path}:
+        for side, path, step in ((revisions.old, revisions.in_old(file), -1), (revisions.new, file, 1)):
+            with suppress(OSError, ValueError):  # it may be on one side only
+                text = side.disk.read(path).decode(errors="backslashreplace")
+                for line in re.sub(r"(?m)^(re)?moved \{\s*\n( .*\n)+\}", "", text).splitlines():
+                    if line.strip() and not line.lstrip().startswith(("#", "//")):
+                        counts[revisions.new.own_settings.name_of(file), line.strip()] += step
+    return digest(ascii(sorted(each for each in counts.items() if each[1])).encode())[:6]
+
+
+def spots_of_risk(part: NotCompared, config: Config) -> list[Spot]:
+    """Return the blocks that an open part comes from. For a downloaded one, that is its call."""
+    _, causes = shared_graph(config)
+    if part.kind is OpenKind.PROVIDER:
+        name = part.address.removeprefix("provider.")
+        return [block.spot for scope in scopes_in(config)
+                for block in scope.config.of_kind("terraform", "provider")
+                if name in (block.name, *settings_of(block.body, "required_providers"))]
+    found = []
+    for node in part.blocks or [without_keys(part.address)]:
+        blocks = map(causes.block_of, [node, *sorted(module_paths(node), reverse=True)])
+        found += [each.spot for each in blocks if each and not is_downloaded(each.spot)][:1]
+    return found
+
+
+def with_acceptance(revisions: Revisions, part: NotCompared,
+                    stack: ComparedStack | None) -> NotCompared:
+    """Return a risk with the reason for which the change accepts it, or else with a comment for that."""
+    new = revisions.new
+    directory = next((each for each in new.stacks if new.name(each) == part.stack), new.top) if (
+        not stack) else stack.pair.stack
+    comments = stack.comments if stack else IgnoreComments(
+        load_config(directory, {"": {}}), None, place_of_stack(revisions, directory))
+    is_file = part.stack == "." and any(is_inside(each, path_in(new.top, part.address))
+                                        for each in part.files if part.address)
+    address = "" if is_file else without_keys(part.address)
+    # 1. The comment names all that tells this risk from others. What we cannot weigh may hide any
+    #    later edit, so that is accepted only for the lines that have changed so far.
+    limits = {"rule": [part.kind.value]}
+    if is_file:
+        limits["file"] = [new.own_settings.name_of(path_in(new.top, part.address))]
+    if part.stakes is None or part.kind is not OpenKind.POSSIBLE_LOSS:
+        limits["edit"] = [edit_mark(revisions, part.files)]
+    environments = [*dict.fromkeys(
+        stack.short_names[each.run.environment.name] for each in stack.outcomes
+        if any(own.is_risk and own[:3] == part[:3] for own in each.not_compared))] if stack else []
+    # 2. It counts only if the change adds or edits it, and if it gives a reason.
+    places = [file_and_line(spot, comments.config) for spot in spots_of_risk(part, comments.config)]
+    near = [each for place in places if place in comments.by_line
+            for each in comments.by_line[place].with_those_above if each not in comments.spent]
+    found = comments.fitting(near, {**limits, "block": [address]}, environments)
+    if found and all(each.limits_and_reason[1] for each in found):
+        if stack:
+            stack.for_risks.update((each.file, each.line) for each in found)
+        return part._replace(accepted=" ".join(dict.fromkeys(each.reason for each in found)))
+    # 3. A comment in a shared file that is as it was would draw more stacks into the change.
+    def is_at_hand(place: tuple[str, int]) -> bool:
+        path = path_in(comments.config.inputs.files.directory, place[0])
+        return path in revisions.changed or os.path.dirname(path) == directory
+    file, line = next(filter(is_at_hand, places), ("", 0))
+    limits["environment"] = environments if all(environments) else []
+    offer = comments.offer(file, line, limits, address)
+    has_error = stack and (stack.errors or stack.own_errors)
+    return part._replace(offers=(offer,)) if offer and not has_error else part
+
+
 # --- the ledger -----------------------------------------------------------------------
 # config/prod.yaml has changed, and one run reads it
 #   ->  FileAccount("/repo/config/prod.yaml", Account.COMPARED, [("app", "prod.tfvars")])
@@ -30839,6 +31177,7 @@ class Bookkeeper:
         self.new = revisions.new
         self.binder = binder
         self.stacks = stacks
+        self.by_name = {each.name: each for each in stacks}
 
     @cached_property
     def readers(self) -> dict[str, list[tuple[Run, Access]]]:
@@ -31031,7 +31370,7 @@ class Bookkeeper:
                       " declares.")
         fix = "If that is a slip of the pen, mend it. Otherwise check by hand what reads it."
         if stacks and new.disk.exists(path):
-            fix = blocks_to_paste(new.own_settings, stacks,
+            fix = blocks_to_paste(new, stacks,
                                   [Environment(var_files=(each,)) for each in self.rivals_of(path)])
         return NotCompared(OpenKind.UNUSED_FILE, new.name(path), reason, fix)
 
@@ -31085,7 +31424,15 @@ class Bookkeeper:
                 has_same_values = CHOSEN_FILES.search(path) and not self.binder.changed_keys(path)
                 account = Account.COMPARED if has_same_values else Account.UNREAD
             accounts.append(FileAccount(path, account, runs))
-        return Ledger(accounts, [*dict.fromkeys(part._replace(files=()) for part in parts)])
+        return Ledger(accounts, [*map(self.finished, grouped(
+            parts, lambda part: part._replace(files=())).values())])
+
+    def finished(self, alike: list[NotCompared]) -> NotCompared:
+        """Return one part for those that differ only in their files, with what accepts it."""
+        part = alike[0]._replace(files=tuple(file for each in alike for file in each.files))
+        if part.is_risk:
+            part = with_acceptance(self.revisions, part, self.by_name.get(part.stack))
+        return part._replace(files=())
 
 
 def may_hold_variables(disk: Disk, path: str) -> bool:
@@ -31340,7 +31687,9 @@ def inputs_used(change: Comparison) -> InputsUsed:
     return InputsUsed([each for stack in stacks for each in stack.used()], resolved,
                       [*map(name_of, skipped)],
                       [each._replace(file=name_of(each.file)) for each in change.ledger.files],
-                      [each for stack in stacks for each in stack.accepted()],
+                      [*(each for stack in stacks for each in stack.accepted()),
+                       *(AcceptedLoss(each.address, each.accepted, each.stack, rule=each.kind.value)
+                         for each in change.ledger.not_compared if each.accepted)],
                       {stack.name: stack.short_names for stack in stacks})
 
 
@@ -33467,7 +33816,6 @@ MOST_ENVIRONMENTS_NAMED = 6  # of more, those that differ only in the stack's na
 MOST_CHANGE_LINES, MOST_OPEN_LINES = 16, 6  # without -all
 MOST_FINDING_LINES = 32  # without -all, further findings of a change get one line each
 MOST_MOVES_SHOWN = 3  # without -all, more renamed objects of one block share a finding
-MOST_ADVISED = 300  # characters in a line of advice, without -all
 LEFT_BEHIND = "Removed, so these stay behind until somebody destroys them:"
 Heading = Callable[[str, list[ToldChange]], str]  # it gets words such as " in live/shop"
 ACTION_SIGNS = {"replace": "-/+", "delete": "  -", "update": "  ~", "create": "  +"}
@@ -33481,6 +33829,12 @@ class Verdict(NamedTuple):
     losses: tuple[str, ...] = ()  # what is lost for good, such as "data"
     findings: int = 0  # how many there are, errors too
     risks: Sequence[NotCompared] = ()
+    has_accepted_risk: bool = False
+
+    @property
+    def about_the_rest(self) -> str:
+        """Why an incomplete answer passes."""
+        return f"What is not checked {'is accepted, or ' * self.has_accepted_risk}could lose nothing."
 
     @property
     def is_complete(self) -> bool:
@@ -33518,7 +33872,7 @@ class Verdict(NamedTuple):
     def lines(self) -> list[str]:
         """What an answer begins with."""
         if self.word == "pass":
-            harmless = "" if self.is_complete else " What is not checked could lose nothing."
+            harmless = "" if self.is_complete else f" {self.about_the_rest}"
             return [f"{self.headline}.{harmless}", ""]
         lines = [f"{self.headline}{self.stakes_text if self.word == 'risk' else ''}."]
         reasons = []
@@ -33559,7 +33913,8 @@ def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared
     parts = [each for each in not_compared if not unsure or each.kind is not OpenKind.POSSIBLE_LOSS]
     names = {loss_kind(read_address(block).kind).name for _, block in lost - protected}
     return Verdict(len(parts), len(unsure), tuple(sorted(names)), len(findings),
-                   [each for each in not_compared if each.is_risk])
+                   [each for each in not_compared if each.is_risk],
+                   any(each.accepted for each in not_compared))
 
 
 def is_loss(finding: Finding) -> bool:
@@ -33716,12 +34071,22 @@ class ReviewAnswer(NamedTuple):
 
     def document(self, whole: bool) -> Document:
         """Return the review as JSON."""
-        found = {"findings": [finding._asdict() for finding in self.shown(whole)],
+        found = {"findings": [*map(finding_document, self.shown(whole))],
                  "checked": self.result.checked, **self.facts}
         if self.changes is None:
             return found
         return {**found, **forecast_document(self.changes, self.not_compared, self.shown(whole)),
                 **used_document(self.used)}
+
+
+def paste_document(advice: Advice) -> Document:
+    """Return the key of a JSON answer that has what some advice offers to paste, if it does."""
+    return present(paste=[each._asdict() for each in advice.pastes])
+
+
+def finding_document(finding: Finding) -> Document:
+    """Return a finding as JSON."""
+    return {**finding._asdict(), **paste_document(finding.advice)}
 
 
 def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompared],
@@ -33734,7 +34099,8 @@ def forecast_document(changes: list[ToldChange], not_compared: Sequence[NotCompa
             "changes": [each._asdict() for each in changes],
             "not_compared": [{"stack": each.stack, "address": each.address, "reason": each.reason,
                               "fix": each.advice, "kind": each.kind.value, "risk": each.is_risk,
-                              "at_stake": each.stakes or []} for each in not_compared],
+                              "at_stake": each.stakes or [], **paste_document(each.advice)}
+                             for each in not_compared],
             **present(destroyed=list(deleted.values()))}
 
 
@@ -33771,19 +34137,23 @@ def used_items(used: InputsUsed) -> list[str]:
     return lines
 
 
-def accepted_items(used: InputsUsed, whole: bool) -> list[str]:
-    """Return a line for what each reason accepts in each environment. None of those is cut."""
-    lines = []
-    for (reason, stack, name), losses in grouped(used.accepted, lambda each: each[1:]).items():
-        names = [each.address for each in losses]
+def accepted_items(used: InputsUsed, whole: bool) -> dict[str, list[str]]:
+    """Return a line for what each reason accepts in each environment, by title. None is cut."""
+    found: dict[str, list[str]] = {}
+    for (reason, stack, name, rule), items in grouped(used.accepted, lambda each: each[1:]).items():
+        names = [*dict.fromkeys(each.address or "all" for each in items)]
         where = inputs_text(stack, [used.short_name(stack, name)])
-        lines.append(f"{', '.join(names) if whole else some(names, 3)}{where}: {reason}")
-    return lines
+        title, kind = ("Lost for good, and accepted", "") if rule == "data-loss" else (
+            "Accepted", f" ({rule})")
+        found.setdefault(title, []).append(
+            f"{', '.join(names) if whole else some(names, 3)}{where}{kind}: {reason}")
+    return found
 
 
 def accepted_lines(used: InputsUsed, whole: bool) -> list[str]:
-    """Return the accepted losses under their title."""
-    return titled("Lost for good, and accepted:", accepted_items(used, whole))
+    """Return what is accepted, under its titles."""
+    return [line for title, items in accepted_items(used, whole).items()
+            for line in titled(f"{title}:", items)]
 
 
 def used_lines(used: InputsUsed, whole: bool) -> list[str]:
@@ -33910,7 +34280,8 @@ def with_renames_joined(findings: Iterable[Finding], whole: bool) -> list[Findin
                 message=Message(f"{len(group)} objects like {first.address} are destroyed, and"
                                 f" others like {first.needs} are created",
                                 "If those are renames, moved blocks in this file keep them.", data),
-                fix=f"{first.fix}\n... and {len(group) - 1} more blocks, which -all shows")]
+                fix=Advice("\n".join(each.fix for each in group)).with_pastes(
+                    *(paste for each in group for paste in each.advice.pastes)))]
         found += group
     return found
 
@@ -33953,7 +34324,7 @@ def report_lines(findings: list[Finding], changes: list[ToldChange],
 def left_out_text(item: NotCompared) -> str:
     """Return what was not compared, and why."""
     text = ": ".join(part for part in (item.stack, item.address, item.reason) if part.strip("."))
-    return text if item.is_risk else f"{text} Nothing is lost either way."
+    return text if item.stakes != () else f"{text} Nothing is lost either way."
 
 
 def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompared]:
@@ -33967,7 +34338,8 @@ def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompare
                   for each in (first, *others)]
         if others and all(each.stack == first.stack and each.address for each in (first, *others)):
             places[1:] = [each.address for each in others]
-        found.append(first._replace(stack=".", address=some(places, 2) + (
+        offers = tuple(offer for each in (first, *others) for offer in each.offers)
+        found.append(first._replace(stack=".", offers=offers, address=some(places, 2) + (
             f" ({len(places)} in all)" if len(places) > 2 else "")) if others else first)
     return found
 
@@ -33979,14 +34351,15 @@ def left_out_lines(items: Sequence[NotCompared], whole: bool = True) -> list[str
     for fix, group in by_fix.items():
         told = cut_short([*map(left_out_text, group)], max(2, MOST_OPEN_LINES // len(by_fix)), whole)
         lines += [line for each in told for line in hanging_lines(each, "")]
-        lines += advice_lines(fix, "  ")
+        lines += advice_lines(fix + offers_text((each.advice for each in group), whole), "  ")
     harmless = harmless_line(items, whole)
     return titled("Not checked:", lines) + ([harmless, ""] if harmless else [])
 
 
 def harmless_line(items: Sequence[NotCompared], whole: bool) -> str:
     """Return the line that stands for the open parts which could lose nothing, or ""."""
-    places = [*dict.fromkeys(place_of_part(each) for each in items if not (whole or each.is_risk))]
+    places = [*dict.fromkeys(place_of_part(each) for each in items
+                             if each.stakes == () and not whole)]
     return f"Not checked, but harmless: {some(places, 2)}. -all says why." if places else ""
 
 
@@ -34022,6 +34395,21 @@ def is_prose(line: str) -> bool:
     return bool(re.match(r"[A-Z][a-z]*,? |[a-z].*\w\.\Z", line))
 
 
+MOST_OFFERS = 3  # without -all, so many comments are shown for alike findings or risks
+
+
+def offers_text(advice: Iterable[Advice], whole: bool) -> str:
+    """Return the comments that accept some things, as far as their advice does not have them."""
+    offers = [*dict.fromkeys(paste for each in advice for paste in each.pastes
+                             if paste.accepts and paste.text not in each)]
+    shown = offers if whole else offers[:MOST_OFFERS]
+    lines = [line for place, pastes in grouped(shown, lambda each: each.place).items()
+             for line in (f"Or accept it, with this {place}:", *(each.text for each in pastes))]
+    if rest := len(offers) - len(shown):
+        lines.append(f"There {'is' if rest == 1 else 'are'} {rest} more, which -all shows.")
+    return "".join(f"\n{line}" for line in lines)
+
+
 def advice_lines(fix: str, margin: str) -> list[str]:
     """Return some advice behind an arrow. Sentences are wrapped, and code stays as it is."""
     lines = []
@@ -34029,13 +34417,6 @@ def advice_lines(fix: str, margin: str) -> list[str]:
         start = margin + ("   " if number else "-> ")
         lines += hanging_lines(line, start) if is_prose(line) else [start + line]
     return lines
-
-
-def short_advice(fix: str, whole: bool) -> str:
-    """Return some advice. A very long command is cut, in such a way that it cannot be run."""
-    return "\n".join(line if whole or len(line) <= MOST_ADVISED else
-                     f"{line[:line.rfind(' ', 0, 120)]} ... (-all shows the whole line)"
-                     for line in fix.split("\n"))
 
 
 def findings_lines(findings: Iterable[Finding], whole: bool) -> list[str]:
@@ -34061,7 +34442,8 @@ def findings_lines(findings: Iterable[Finding], whole: bool) -> list[str]:
             for item in places.values():
                 lines.append(f"      {place_of_finding(item)} {item.address}")
                 lines += advice_lines(item.fix, " " * 8) if len(fixes) > 1 else []
-        lines += advice_lines(short_advice(first.fix, whole), "    ") if len(fixes) == 1 else []
+        shared = first.fix * (len(fixes) == 1) + offers_text((each.advice for each in group), whole)
+        lines += advice_lines(shared.lstrip("\n"), "    ") if shared else []
         lines.append("")
     return lines
 
@@ -34354,11 +34736,11 @@ def finding_markdown(group: list[Finding], edits: Mapping[Value, str], whole: bo
         claim = f"**{markdown_text(claim)}**" + (place and f" ({markdown_text(place)})") + "."
     level = "" if first.level == "error" else f", {first.level}"
     told = markdown_text(" ".join(f"{each}." for each in rest))
-    fixes = [*dict.fromkeys(short_advice(each.fix, whole) for each in group)]
+    fixes = [*dict.fromkeys(each.fix for each in group)]
     if edit and blocks != edit and first.line:
         fixes.append(f"The block is at {blocks}.")
     return (f"\n{claim} {told}{told and ' '}({first.rule}{level})\n"
-            + advice_markdown("\n".join(fixes)))
+            + advice_markdown("\n".join(fixes) + offers_text((each.advice for each in group), whole)))
 
 
 def risks_markdown(parts: Sequence[NotCompared], whole: bool) -> list[str]:
@@ -34369,6 +34751,8 @@ def risks_markdown(parts: Sequence[NotCompared], whole: bool) -> list[str]:
                  f" {markdown_text(left_out_text(each._replace(stack='.', address='')))}\n"
                  for each in group]
         texts[0] += advice_markdown(fix)
+        texts = [text + advice_markdown(offers_text([each.advice], whole))
+                 for text, each in zip(texts, group)]
         found += texts
     return found
 
@@ -34464,12 +34848,10 @@ def pass_line(answer: ReviewAnswer, rows: Sequence[EnvironmentRow], whole: bool)
         stacks = {row.stack for row in rows if row.changes}
         where = f" in {len(stacks)} stacks" if len(stacks) > 2 else where_of(changes)
         told = [f"{sums}{where}."]
-    if accepted := [*dict.fromkeys(each.address for each in answer.used.accepted)]:
-        told.append(f"Lost for good, and accepted: {some(accepted, 3)}.")
     if behind := sum(each.stays_behind for each in answer.changes or ()):
         told.append(f"{there_are(behind, 'object')} left behind.")
     if not answer.verdict(whole).is_complete:
-        told.append("What is not checked could lose nothing.")
+        told.append(answer.verdict(whole).about_the_rest)
     return f"\n{markdown_text(' '.join(told))}\n"
 
 
@@ -34481,19 +34863,19 @@ def comment_sections(answer: ReviewAnswer, whole: bool) -> tuple[list[Section], 
     findings = [finding_markdown(group, edits, whole)
                 for group in alike(with_renames_joined(answer.shown(whole), whole))]
     risks = risks_markdown([each for each in answer.told_parts if each.is_risk], whole)
-    accepted = "\n**Lost for good, and accepted**\n\n", [
-        *items_markdown(accepted_items(answer.used, whole))]
+    accepted: list[Section] = [(f"\n**{title}**\n\n", [*items_markdown(items)])
+                               for title, items in accepted_items(answer.used, whole).items()]
     most = len(findings) + len(risks) if whole else MOST_PARAGRAPHS
     most_rows = len(lines) if whole else MOST_ROWS
-    shown: list[Section] = [(head, lines[:most_rows]), ("", findings[:most]), ("", risks[:most]),
-                            accepted]
+    shown: list[Section] = [*accepted, (head, lines[:most_rows]), ("", findings[:most]),
+                            ("", risks[:most])]
     folded: list[Section] = [("", findings[most:]), ("", risks[most:]), (head, lines[most_rows:])]
     more = [counted(len(items), f"more {noun}") for (_, found), noun in zip(
         folded, ("finding", "risk", "row")) if (items := [*found])]
     shown.append(("", [f"\nFolded below: {', '.join(more)}.\n"] if more else []))
     if answer.verdict(whole).word == "pass":
-        shown = [("", [pass_line(answer, rows, whole)])]
-        folded = [accepted, (head, lines if len(lines) > 1 else [])]
+        shown = [("", [pass_line(answer, rows, whole)]), *accepted]
+        folded = [(head, lines if len(lines) > 1 else [])]
     if chosen := answer.facts.get("environment"):
         shown.append(("", [f"\nThis is only about the environment {markdown_text(chosen)}.\n"]))
     return shown, folded + detail_sections(answer, rows, whole)
@@ -37061,16 +37443,19 @@ def cmd_order(context: Setting) -> int:
     return status
 
 
-def review_of_change(change: AskedChange, way: WayBack, environment: str) -> Reviewed:
-    """Return the findings on a plan or a forecast. With an old revision, only the new ones count."""
+def review_of_change(context: Setting, change: AskedChange, way: WayBack) -> Reviewed:
+    """Return the findings on a plan. With an old revision, only the new ones count."""
     plan, _, old = change
-    accepted = IgnoreComments(change.config, old).accepted_in(way, {"env": [environment]})
+    place = StackPlace(path_of=context.path, names_of=lambda _: [context.options["environment"]])
+    comments = IgnoreComments(change.config, old, place)
+    accepted = comments.accepted_in(way, {})
     result = review_config(change.config, change_findings(way, accepted=accepted), old,
-                           standing_in([plan], old) if old else FIRST_APPLY)
-    if not old:
-        return result
-    return result._replace(
-        findings=new_findings(result.findings, review_config(old).findings, change.config))
+                           standing_in([plan], old) if old else FIRST_APPLY, place)
+    found = result.findings
+    if old:
+        found = new_findings(found, review_config(old).findings, change.config)
+    return result._replace(findings=[comments.with_offer(each, ()) for each in found],
+                           accepted=[*accepted_losses(way, accepted), *result.accepted])
 
 
 def cmd_show(context: Setting) -> int:
@@ -37537,20 +37922,17 @@ def review_plan(context: Setting) -> ReviewAnswer:
     """Check a plan for risky changes, and its configuration for missing dependencies."""
     if not context.options["since"]:  # a comparison reads the settings of both revisions
         Snapshot(context.directory).check_settings(with_patterns=False)
-    change = plan, planned, old = asked_change(context)
+    change = plan, planned, _ = asked_change(context)
     way = WayBack(*change)
-    environment = context.options["environment"]
-    result = review_of_change(change, way, environment)
+    result = review_of_change(context, change, way)
     found = result.findings
     context.view.remarks(notes_on(plan, of_order=False, of_failure=False))
     found = sorted([*plan_failures(plan, step_loops(real_graph(plan, planned), planned), found),
                     *found], key=lambda each: (each.rule != "data-loss", LEVELS.index(each.level)))
     if not context.options["json"]:
         found = [each._replace(file=each.file and context.path(each.file)) for each in found]
-    accepted = accepted_losses(way, IgnoreComments(change.config, old).accepted_in(
-        way, {"env": [environment]}))
     return ReviewAnswer(result._replace(findings=found, problems=[]), changes=told_changes(way),
-                        used=InputsUsed(accepted=list(accepted)),
+                        used=InputsUsed(accepted=result.accepted),
                         not_compared=list(open_in_plan(plan, change.config)), ways={".": {"": way}})
 
 
@@ -37784,7 +38166,7 @@ def stack_diff(pair: ComparedStack, whole: bool, not_compared: Sequence[NotCompa
     return DiffAnswer(
         {**change_document(order), "same": not any(order) and "destroyed" not in forecast,
          **forecast, "errors_before": len(earlier),
-         "findings": [finding._asdict() for finding in findings_of_diff([pair])],
+         "findings": [*map(finding_document, findings_of_diff([pair]))],
          **open_facts(causes)},
         order_change_text(order, whole).splitlines() if is_there else [],
         pair.errors + errors_among(check_config(pair.new, causes)))
@@ -38310,7 +38692,7 @@ def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
         way = WayBack(*change)
         drawn = drawn._replace(written=(change.config, *shared_graph(change.config)))
         options = context.options
-        review = review_of_change(change, way, options["environment"]) if options["plan"] else (
+        review = review_of_change(context, change, way) if options["plan"] else (
             context.own_stack(context.revisions(options["since"])).review)
         parts[""] = PagePart(drawn, order, told_changes(way), review.findings)
     elif drawn.written and drawn.written[2].scopes:  # the graph of many stacks has no modules
@@ -38638,8 +39020,8 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
             if (name, option) == ("diff", "since"):
                 advice = f'It takes the revision itself: "minigraph diff {text or "main..."}".'
             raise MinigraphError(f"minigraph {name} has no option -{option}.{hint}", advice)
-        if option == "plan" and options[option]:
-            raise MinigraphError("-plan is given twice", "Ask about one plan at a time.")
+        if option in ("plan", "environment") and options[option]:
+            raise MinigraphError(f"-{option} is given twice", f"Ask about one {option} at a time.")
         default = known[option].default
         try:
             if not equals:  # the next word is the value, unless the option is a boolean flag

@@ -21,7 +21,7 @@ sys.path.insert(0, str(CODE))
 import main  # noqa: E402
 
 MANUAL = (CODE.parent / "outputs" / "check.md").read_text()
-WORKFLOW = re.findall(r"(?s)```yaml\n(on: .*?)```", MANUAL)[0]
+SHORT_WORKFLOW, WORKFLOW = re.findall(r"(?s)```yaml\n(on: .*?)```", MANUAL)
 GITLAB_JOB = re.findall(r"(?s)```yaml\n(minigraph:\n.*?)```", MANUAL)[0]
 JOBS = main.FUNCTIONS["yamldecode"].run(WORKFLOW)["jobs"]
 STAND_IN = """
@@ -85,9 +85,17 @@ class TheWorkflow(unittest.TestCase):
         self.assertEqual(0, self.step("order").returncode)
         return [each["stacks"] for each in json.loads((self.scratch / "github_output").read_text().rpartition("batches=")[2])]
 
-    def test_actionlint_accepts_it(self):
-        linted = subprocess.run(["actionlint", "-"], input=WORKFLOW, text=True, capture_output=True)
-        self.assertEqual((0, ""), (linted.returncode, linted.stdout))
+    def test_actionlint_accepts_both(self):
+        for text in (SHORT_WORKFLOW, WORKFLOW):
+            linted = subprocess.run(["actionlint", "-"], input=text, text=True, capture_output=True)
+            self.assertEqual((0, ""), (linted.returncode, linted.stdout))
+
+    def test_in_a_merge_queue_it_compares_with_the_parent_and_writes_no_comment(self):
+        for name in "ab":
+            self.commit({"main.tf": bucket(name)})
+        queue = {"QUEUED_ON": "HEAD~1", "GITHUB_BASE_REF": "", "NUMBER": ""}
+        self.assertEqual([2, 0], [self.step(each, **queue).returncode for each in ("Review", "Report")])
+        self.assertEqual([], self.comments())
 
     def test_it_fails_for_a_loss_and_keeps_one_comment_up_to_date(self):
         self.commit({"main.tf": bucket("a")})
@@ -114,13 +122,15 @@ class TheWorkflow(unittest.TestCase):
         checked = subprocess.run(["check-jsonschema", "--builtin-schema", "vendor.gitlab-ci", self.scratch / "job.yml"],
                                  text=True, capture_output=True)
         self.assertEqual(0, checked.returncode, checked.stdout)
-        script = main.FUNCTIONS["yamldecode"].run(GITLAB_JOB)["minigraph"]["script"][-1]
-        environment = {**os.environ, "PATH": f"{self.scratch}:{os.environ['PATH']}",
-                       "CI_MERGE_REQUEST_DIFF_BASE_SHA": "origin/main"}
-        for name, status in (("a", 0), ("b", 2)):
+        script = "\n".join(main.FUNCTIONS["yamldecode"].run(GITLAB_JOB)["minigraph"]["script"][1:])
+        environment = {**os.environ, "PATH": f"{self.scratch}:{os.environ['PATH']}", "CI_DEFAULT_BRANCH": "trunk"}
+        self.commit({"main.tf": bucket("a")})
+        subprocess.run("git branch trunk && git remote add origin .", shell=True, cwd=self.clone, check=True)
+        for name, status in (("b", 2), ("a", 0)):
             self.commit({"main.tf": bucket(name)})
-            self.assertEqual(status, subprocess.run(script, shell=True, cwd=self.clone, env=environment,
-                                                    capture_output=True).returncode)
+            for of_request in ({}, {"CI_MERGE_REQUEST_DIFF_BASE_SHA": "origin/main"}):
+                self.assertEqual(status, subprocess.run(["sh", "-ec", script], cwd=self.clone, capture_output=True,
+                                                        env={**environment, **of_request}).returncode)
 
     def test_a_stack_at_the_top_gets_a_job_if_it_is_touched(self):
         self.commit({"main.tf": bucket("a")})

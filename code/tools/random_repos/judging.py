@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from applying import Outcome
 from choices import Run
 
-FAULTS = ("LOSS PASSES", "FALSE GREEN", "SILENT", "FALSE SURE", "crash")
+FAULTS = ("LOSS PASSES", "FALSE GREEN", "SILENT", "FALSE SURE", "BAD ADVICE", "crash")
 NEEDLESS = "NEEDLESS DOUBT"
 NOT_GREEN = "plan fails, not green"
 Entry = dict[str, Any]

@@ -6,12 +6,13 @@
 OpenTofu, Terraform or Terragrunt applies each stack in each environment, first the old revision
 and then the new one. What it destroys is compared with `review -json -since=HEAD^`. The providers
 local and null must be installable. It prints each fault and the totals. The exit status is 1 for
-a crash, if too many old revisions fail, and for any of the first four:
+a crash, if too many old revisions fail, and for any of the first five:
 
     LOSS PASSES     With settings by which every type holds data, a loss gets the verdict "pass".
     FALSE GREEN     The answer is complete, but a loss is not named, or the real plan fails.
     SILENT          It is incomplete, but nothing open points at the stack that loses something.
     FALSE SURE      A sure deletion or replacement does not happen.
+    BAD ADVICE      A pasted text leaves its stop, hides another finding, or fails the real tool.
     NEEDLESS DOUBT  It is incomplete, although all inputs are in the repository.
 
 Consecutive seeds go through the topics of topics.py in turn, and the default is one round.
@@ -35,10 +36,11 @@ from pathlib import Path
 from subprocess import CompletedProcess
 from typing import NamedTuple
 
-from applying import Outcome, apply_both, call, create
+from applying import Outcome, apply_both, call, create, git
 from choices import Draw, Run
 from drawing import Revision
-from judging import FAULTS, NEEDLESS, Verdict, judge_output, judge_stakes
+from following import follow, pasted
+from judging import FAULTS, NEEDLESS, Entry, Verdict, judge_output, judge_stakes
 from topics import ROUND
 
 PROGRAM = Path(__file__).resolve().parents[2] / "main.py"
@@ -64,10 +66,8 @@ class Record(NamedTuple):
 Result = tuple[Record, list[Verdict]]
 
 
-def make_record(seed: int, draw: Draw) -> Record:
-    """Draw a repository and its commit, and let the real tools apply both revisions."""
-    old = Revision(draw).make()
-    new = Revision(draw, old.some_edits()).make()
+def make_record(seed: int, draw: Draw, old: Revision, new: Revision) -> Record:
+    """Commit both revisions of a draw, and let the real tools apply them."""
     top = draw.scratch / "repository"
     create(top, old, new)
     error, outcomes = apply_both(top, old, new)
@@ -143,6 +143,28 @@ def verdicts_on(scratch: Path, record: Record) -> list[Verdict]:
             ask_for_stakes(scratch, record)]
 
 
+def verdicts_on_advice(scratch: Path, record: Record, old: Revision, new: Revision) -> list[Verdict]:
+    """Follow the advice for a draw in which every object holds data."""
+    top = scratch / "repository"
+    if record.old_error or any(each.error for each in record.outcomes):
+        return []
+
+    def answer() -> Entry:
+        done = check(scratch, record, "-get" if record.has_library else "")
+        return json.loads(done.stdout or sys.exit(f"Seed {record.seed} has no answer: {done.stderr}"))
+
+    def real_error() -> str:
+        git(top, "add", "-A")
+        git(top, "tag", "-f", "new", git(top, "commit-tree", "-m", "pasted", git(top, "write-tree")))
+        _, outcomes = apply_both(top, old, new)
+        git(top, "reset", "-q")
+        git(top, "tag", "-f", "new")
+        return max((each.error for each in outcomes), default="")
+    (top / ".git" / "info" / "exclude").write_text("")  # a comment counts only as a part of the change
+    with pasted(top, [{"file": ".minigraph.hcl", "line": 0, "text": ALL_HOLD_DATA}]):
+        return list(follow(top, answer, real_error))
+
+
 def try_seed(options: argparse.Namespace, seed: int) -> Result:
     topics = [TOPICS[name] for name in options.topic] or ROUND
     keep = os.environ.get("KEEP")
@@ -151,9 +173,11 @@ def try_seed(options: argparse.Namespace, seed: int) -> Result:
     scratch = Path(tempfile.mkdtemp(prefix=f"{seed}-", dir=keep)).resolve()
     try:
         draw = Draw(str(seed), topics[seed % len(topics)], scratch)
-        record = make_record(seed, draw)
+        old = Revision(draw).make()
+        new = Revision(draw, old.some_edits()).make()
+        record = make_record(seed, draw, old, new)
         (scratch / "record.json").write_text(json.dumps(record._asdict()))
-        return record, verdicts_on(scratch, record)
+        return record, verdicts_on(scratch, record) + verdicts_on_advice(scratch, record, old, new)
     finally:
         if not keep:
             shutil.rmtree(scratch)
