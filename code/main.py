@@ -21302,6 +21302,7 @@ class EditProbe:
                       for is_new, side in ((False, old), (True, new))}
         self.plain_sign = cache(sign_of_block)
         self.met_rows: dict[Any, bool] = {}
+        self.compared = 0  # how many blocks it has evaluated anew
 
     def root_for(self, edit: ValueEdit) -> ProbeInstance:
         """Return the side that has an edit, with the other value in its place."""
@@ -21320,16 +21321,18 @@ class EditProbe:
             self.met_rows[row.key, row.nodes] = any(self.blocks_that_meet(row, if_unsure=True))
         return self.met_rows[row.key, row.nodes]
 
-    def blocks_that_meet(self, edit: ValueEdit, if_unsure: bool = False) -> Iterator[str]:
-        """Yield the blocks that would differ if the edited value were another."""
+    def blocks_that_meet(self, edit: ValueEdit, if_unsure: bool = False,
+                         ends: Sequence[str] = ()) -> Iterator[str]:
+        """Yield the blocks that would differ with another value, perhaps only among some ``ends``."""
         if edit.row and not self.meets_row(edit.row):
             return
         plain = self.sides[edit.is_new]
         root = self.root_for(edit) if edit.other or edit.file else None
-        for node in ends_of_edit(plain.config, edit):
+        for node in ends or ends_of_edit(plain.config, edit):
             if not root:
                 yield from [node] if bodies_of(plain, node) else []
                 continue
+            self.compared += 1
             signs = self.plain_sign(plain, node), sign_of_block(root, node)
             if signs[0] != signs[1] if is_known([*signs]) else if_unsure:
                 yield node
@@ -23430,7 +23433,7 @@ class IgnoreComments:
         comment = comment_with(limits)
         what = f'"//": "{comment}" into' if finding.file.endswith(".json") else f'"# {comment}" above'
         what += " the block"
-        if offer:
+        if offer and not finding.file.endswith(".json"):
             what = f'"{offer.text}" ' + ("above the block" if offer.line else offer.place)
         has_one = IGNORE_MARK in self.config.sources.get(finding.file, "")
         return f"{IF_MEANT}, write {what}." + (
@@ -24297,6 +24300,13 @@ class Unit:
                 elif name in leaves_of(settings.get("required_var_files")):
                     return None
         return found
+
+
+def directories_above(path: str) -> Iterator[str]:
+    """Yield the directory of a path, and then each one above it."""
+    while path != os.path.dirname(path):
+        path = os.path.dirname(path)
+        yield path
 
 
 def outermost_settings(directory: str) -> str:
@@ -26394,13 +26404,6 @@ def places_on_the_way(disk: Disk, path: str) -> frozenset[str]:
 def real_path(disk: Disk, path: str) -> str:
     """Return a full path without links, in the form that ``Disk.recalled`` takes."""
     return disk.real(path)
-
-
-def directories_above(path: str) -> Iterator[str]:
-    """Yield the directory of a path, and then each one above it."""
-    while path != os.path.dirname(path):
-        path = os.path.dirname(path)
-        yield path
 
 
 def is_anything_nearby(read: PathRead) -> bool:
@@ -30314,58 +30317,83 @@ def free_variables(outcome: Outcome, forecast: Forecast) -> Document:
     return found
 
 
-def blocks_that_would_meet(probe: EditProbe, edit: ValueEdit, is_probed: bool) -> set[str]:
-    """Return the nodes that an edit may change if the variables have any values."""
-    config = probe.sides[edit.is_new].config
-    ends = frozenset(probe.blocks_that_meet(edit, if_unsure=True) if is_probed
-                     else ends_of_edit(config, edit))
-    if any("provider." in node for node in ends):
-        return {*shared_graph(config)[0]}
-    outputs = {node for node in reach_of(config, edit.nodes) if node.startswith("output.")}
-    return reach_of(config, ends) | outputs if ends else set()
+class UnmetEdits:
+    """Finds the edits that would do more than any run shows, if the variables had other values."""
+
+    def __init__(self, outcome: Outcome, ledger: EditLedger) -> None:
+        assert outcome.forecast
+        self.outcome = outcome
+        self.forecast = outcome.forecast
+        self.sides = self.forecast.old, self.forecast.new
+        self.ledger = ledger
+        self.free = free_variables(outcome, self.forecast)
+
+    def reach(self, edit: ValueEdit, nodes: Iterable[str]) -> set[str]:
+        """Return all that may change with some nodes, also under the names that moves give it."""
+        config = self.sides[edit.is_new].config
+        found = reach_of(config, frozenset(nodes))
+        if any("provider." in node for node in found):
+            found = {*shared_graph(config)[0]}
+        moves = self.forecast.moves
+        return found | {moved_block(node, moves) for node in found} if moves else found
+
+    def needs_trial(self) -> bool:
+        """Return False if the run itself meets each edit, and that costs less to see than a trial."""
+        ledger = self.ledger
+        if not (self.free and ledger.is_first(self.outcome, self.free)):
+            return False
+        old, new = (side.config for side in self.sides)
+        there = {*blocks_with_objects(old), *(end.block for end in self.forecast.arrivals),
+                 *(each.address for each in new.of_kind("output"))}
+        for key, edits in ledger.edits_of(self.outcome).items():
+            if key in ledger.met or all(there.isdisjoint(self.reach(each, each.nodes)) for each in edits):
+                continue
+            is_costly = ledger.probe(self.forecast).compared * 2 > len(there)
+            if is_costly or not ledger.meets(self.outcome, key):
+                return True
+            ledger.met.add(key)
+        return False
+
+    @cached_property
+    def probe(self) -> EditProbe:
+        """Tells where an edit shows if the variables may have any value."""
+        return EditProbe(*(ModuleInstance(side.config, with_values(side.inputs, self.free))
+                           for side in self.sides))
+
+    def explained_by(self, edit: ValueEdit, news: set[str], is_probed: bool) -> set[str]:
+        """Return those of the ``news`` of the trial that an edit may cause."""
+        outputs = {node for node in self.reach(edit, edit.nodes) & news if node.startswith("output.")}
+        ends = [node for node in ends_of_edit(self.sides[edit.is_new].config, edit)
+                if not news.isdisjoint(self.reach(edit, [node]))] + sorted(outputs)
+        if is_probed and ends:
+            ends = [*self.probe.blocks_that_meet(edit, True, ends)]
+        return self.reach(edit, ends) & news
+
+    def causes_of(self, news: set[str]) -> dict[str, set[str]]:
+        """Map the place of each edit that no run meets to what it explains of the trial."""
+        found: dict[str, set[str]] = {}
+        for number, (key, edits) in enumerate(self.ledger.edits_of(self.outcome).items()):
+            is_probed = number < MOST_PROBED_EDITS
+            for edit in edits if news and key not in self.ledger.met else ():
+                own = self.explained_by(edit, news, is_probed)
+                if own and not (is_probed and self.ledger.is_met(key, self.outcome)):
+                    found.setdefault(edit.place, set()).update(own)
+                    news = news - own
+        return found
 
 
 def ways_to_meet_edits(loader: SideLoader, outcome: Outcome, ledger: EditLedger,
                        shown: AbstractSet[tuple[str, TrialFate]]) -> Iterator[OtherWay]:
     """Yield the run that weighs the edits which no other run meets."""
-    forecast = outcome.forecast
-    assert forecast
-    free = OtherValues(free_variables(outcome, forecast))
-    if not (free.values and ledger.is_first(outcome, free.values)):
+    edits = UnmetEdits(outcome, ledger)
+    if not edits.needs_trial():
         return
-    old, new = sides = forecast.old, forecast.new
-    probe = EditProbe(*(ModuleInstance(side.config, with_values(side.inputs, free.values))
-                        for side in sides))
-
-    def with_moves(nodes: set[str]) -> set[str]:
-        return nodes | {moved_block(node, forecast.moves) for node in nodes if forecast.moves}
-    # An edit is worth following only if it reaches one of these. The trial narrows them down.
-    at_stake = with_moves({*blocks_with_objects(old.config),
-                           *(each.address for each in new.config.of_kind("output"))})
-    trial = None
-    places: dict[str, None] = {}
-    blocks: set[str] = set()
-    followed = 0
-    for key, edits in ledger.edits_of(outcome).items():
-        reach = set().union(*(reach_of(sides[each.is_new].config, each.nodes) for each in edits))
-        is_for_all = any("provider." in node for node in reach)
-        if not at_stake or at_stake.isdisjoint(with_moves(reach)) and not is_for_all:
-            continue
-        followed += 1
-        if followed <= MOST_PROBED_EDITS and ledger.is_met(key, outcome):
-            continue
-        if not trial:
-            trial = tried(loader, outcome, free)
-            at_stake = {block for block, fate in fates_in(trial) if (block, fate) not in shown}
-            at_stake |= {f"output.{name}" for name in trial.outputs - outcome.outputs}
-        for edit in edits if at_stake else ():
-            met = with_moves(blocks_that_would_meet(probe, edit, followed <= MOST_PROBED_EDITS))
-            places.update({edit.place: None} if met & at_stake else {})
-            blocks |= met
-            at_stake -= met
-    if places:
-        how = f"by the edit at {some([*places], 2)}, which shows in no known environment"
-        yield OtherWay(free, OpenKind.ASSUMPTION, how, blocks=blocks, outcome=trial)
+    free = OtherValues(edits.free)
+    trial = tried(loader, outcome, free)
+    news = {block for block, fate in fates_in(trial) if (block, fate) not in shown}
+    if causes := edits.causes_of(news | {f"output.{name}" for name in trial.outputs - outcome.outputs}):
+        how = f"by the edit at {some([*causes], 2)}, which shows in no known environment"
+        yield OtherWay(free, OpenKind.ASSUMPTION, how, (), set().union(*causes.values()), trial)
 
 
 def ways_by_choice(loader: SideLoader, outcome: Outcome, defaults: Mapping[str, Block],
@@ -34404,7 +34432,7 @@ def offers_text(advice: Iterable[Advice], whole: bool) -> str:
                              if paste.accepts and paste.text not in each)]
     shown = offers if whole else offers[:MOST_OFFERS]
     lines = [line for place, pastes in grouped(shown, lambda each: each.place).items()
-             for line in (f"Or accept it, with this {place}:", *(each.text for each in pastes))]
+             for line in (f"Or accept it by writing this {place}:", *(each.text for each in pastes))]
     if rest := len(offers) - len(shown):
         lines.append(f"There {'is' if rest == 1 else 'are'} {rest} more, which -all shows.")
     return "".join(f"\n{line}" for line in lines)

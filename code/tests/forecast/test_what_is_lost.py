@@ -40,7 +40,7 @@ class ByTheType(Losses):
         found = self.findings(block("aws_eip.a", 'public_ipv4_pool = "«a¦b»"'))
         self.assertIn("The public address of aws_eip.a would be lost", found)
         self.assertIn("To keep the address, undo", found)
-        self.assertNotIn("data", found.removeprefix("data-loss"))
+        self.assertNotIn("data", found.replace("data-loss", ""))
 
     def test_several_kinds_share_one_sentence(self):
         text = block("aws_vpc.v") + "«" + block("aws_eip.a") + block("aws_s3_bucket.a") + block("aws_route53_zone.a") + "¦»"

@@ -82,20 +82,16 @@ class TheMovedBlockThatIsProposed(Specs):
             a b[1] | b[2]  ->  a to b[1]
             a |  ->  none""", self.proposed)
 
-    def test_a_guess_is_called_one(self):
+    def test_none_is_guessed_between_equal_objects(self):
         self.says(self.findings(edit("a b", "c d")), """
             renamed (warning): aws_vpc.a is destroyed, and aws_vpc.c is created. If that is a
                 rename, a moved block in this file keeps it. Other objects look the same from here,
-                so check that this is the right pair. -> moved {
-              from = aws_vpc.a
-              to   = aws_vpc.c
-            }
+                so only you know the right pair. -> Find out what aws_vpc.a is called now, and
+                write a moved block for it.
             renamed (warning): aws_vpc.b is destroyed, and aws_vpc.d is created. If that is a
                 rename, a moved block in this file keeps it. Other objects look the same from here,
-                so check that this is the right pair. -> moved {
-              from = aws_vpc.b
-              to   = aws_vpc.d
-            }""")
+                so only you know the right pair. -> Find out what aws_vpc.b is called now, and
+                write a moved block for it.""")
 
     def test_the_tools_differ_on_a_count_for_a_module(self):
         self.says(self.findings(edit("m", "m[1]")), """
@@ -125,6 +121,8 @@ class TheMovedBlockThatIsProposed(Specs):
                 aws_vpc.a is destroyed, and aws_vpc.b is created
                 If that is a rename, a moved block in this file keeps its 2 objects
                 -> moved { from = aws_vpc.a to = aws_vpc.b }
+                   Or accept it by writing this above new/m/main.tf:1:
+                   # minigraph:ignore rule=renamed instance=module.m[0].aws_vpc.a REASON
             Forecast, if old is what was applied: 2 to delete, 2 to create.
               - module.m[0].aws_vpc.a: no longer in new/m/main.tf
               - module.m[1].aws_vpc.a: no longer in new/m/main.tf
@@ -163,7 +161,7 @@ class LostData(Specs):
                 b"], aws_s3_bucket.a["c"] would be lost.
             -> To keep the object, undo the edit, or take it out of the state first:
             terraform state rm 'aws_s3_bucket.a["a b"]' 'aws_s3_bucket.a["c"]'
-            If you mean it and have a backup, write "# minigraph:ignore
+            If you mean it and have a backup, write "# minigraph:ignore rule=data-loss
             instance=aws_s3_bucket.a[a%20b],aws_s3_bucket.a[c] REASON" above the block.""")
 
     def test_a_moved_block_that_leads_nowhere_is_named_first(self):
@@ -192,7 +190,7 @@ class LostData(Specs):
             data-loss (error): aws_s3_bucket.a is replaced, because it has replace_triggered_by. The
                 data in aws_s3_bucket.a would be lost.
             -> To keep the data, undo the edit that sets off its replace_triggered_by.
-            If you mean it and have a backup, write "# minigraph:ignore REASON" above the block.""")
+            If you mean it and have a backup, write "# minigraph:ignore rule=data-loss REASON" above the block.""")
 
     def test_a_shift_is_harmless_if_it_only_updates(self):
         names = block("locals", 'names = [«"a", "b"¦"b", "a"»]')

@@ -113,7 +113,7 @@ class Advice(Specs):
             block("aws_db_instance.«a¦b»", 'identifier = "x"', "storage_encrypted = «false¦true»")))
 
     def test_a_json_file_gets_a_comment_that_it_can_hold(self):
-        self.assertIn('"//": "minigraph:ignore REASON"', self.findings(
+        self.assertIn('"//": "minigraph:ignore rule=data-loss REASON"', self.findings(
             {"main.tf.json": '{"resource": {"aws_s3_bucket": {"b": {"bucket": "«a¦b»"}}}}'}))
 
     def test_prevent_destroy_does_not_speak_of_an_edit_for_a_tainted_object(self):

@@ -34,7 +34,7 @@ class AlikeThingsShareALine(Report):
     def test_objects_of_a_block_with_one_cause_do_and_all_keeps_each(self):
         text = self.after({"main.tf": buckets(200)}, {"main.tf": buckets(1)}).out
         self.assertIn('  - 199 objects like aws_s3_bucket.a["n1"]: ', text)
-        self.assertEqual((True, True), (text.count("\n") < 20, len(text) < 1500))
+        self.assertEqual((True, True), (text.count("\n") < 20, """'aws_s3_bucket.a["n199"]'""" in text))
         self.assertEqual(199, self.told("review", "-since=HEAD", "-all").count("\n  - aws_s3_bucket"))
         self.assertEqual(199, len(self.reviewed({})[1]["changes"]))
         self.assertIn("199 objects like", self.told("review", "-since=HEAD", "-format=markdown"))
@@ -48,8 +48,8 @@ class AlikeThingsShareALine(Report):
     def test_the_renamed_objects_of_a_block_share_a_finding(self):
         old = block("aws_s3_bucket.a", "count = 9", 'bucket = "n${count.index}"')
         text = self.after({"main.tf": old}, {"main.tf": buckets(9)}).out
-        self.assertRegex(text, r"(?s)9 objects like .* are destroyed.*8 more blocks, which -all shows.*1 finding;")
-        self.assertEqual(9, self.told("review", "-since=HEAD", "-all").count("moved {"))
+        self.assertRegex(text, r"(?s)9 objects like .* are destroyed.*1 finding;")
+        self.assertEqual(9, text.count("moved {"))
 
     def test_stacks_with_one_module_share_the_finding_and_the_list(self):
         def module(name):

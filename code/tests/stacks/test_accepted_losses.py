@@ -34,14 +34,14 @@ class ACommentCanBeNarrow(Checked):
     def test_the_advice_is_narrow_and_its_comments_can_stand_together(self):
         advised = [re.search(r'"# minigraph:ignore (.*REASON)"', each["fix"])[1]
                    for each in self.answer(self.texts())["findings"]]
-        self.assertEqual("environment=dev instance=aws_s3_bucket.a[my%20tmp] REASON", advised[0])
+        self.assertEqual("rule=data-loss environment=dev instance=aws_s3_bucket.a[my%20tmp] REASON", advised[0])
         self.assertEqual([['["x"]'], []], [self.failing(advised[0]), self.failing(*advised)])
 
     def test_in_a_shared_module_it_names_the_stack(self):
         call = block('module "m"', 'source = "../m"') + block('provider "aws"')
         bucket = block("aws_s3_bucket.a", 'bucket = "«a¦b»"')
         texts = {"dev/main.tf": call, "prod/main.tf": call, "m/main.tf": bucket}
-        comment = re.search('"(# minigraph:ignore stack=dev .*)"', self.answer(texts)["findings"][0]["fix"])[1]
+        comment = re.search('"(# minigraph:ignore rule=data-loss stack=dev .*)"', self.answer(texts)["findings"][0]["fix"])[1]
         found = self.answer({**texts, "m/main.tf": f"«¦{comment}\n»{bucket}"})
         self.assertEqual(("fail", ["dev"]), (found["verdict"], [each["stack"] for each in found["accepted"]]))
 
@@ -52,12 +52,13 @@ class TheReportSaysWhatIsAccepted(Committed):
         self.commit({"main.tf": block("aws_s3_bucket.a", 'bucket = "a"')})
         status, found = self.reviewed({
             "main.tf": "# minigraph:ignore It is <b>empty.\n" + block("aws_s3_bucket.a", 'bucket = "b"')})
-        self.assertEqual((0, [{"address": "aws_s3_bucket.a", "reason": "It is <b>empty.", "stack": ".", "environment": ""}]),
+        self.assertEqual((0, [{"address": "aws_s3_bucket.a", "reason": "It is <b>empty.", "stack": ".", "environment": "",
+                               "rule": "data-loss"}]),
                          (status, found["accepted"]))
         self.assertTrue(self.done("review", "-since=HEAD").startswith(
             "This change passes.\n\nLost for good, and accepted:\n  aws_s3_bucket.a: It is <b>empty.\n"))
         comment = self.done("review", "-since=HEAD", "-format=markdown")
-        self.assertEqual((True, False), ("accepted" in comment.splitlines()[2], " <b>" in comment))
+        self.assertEqual((True, False), ("accepted" in comment.splitlines()[4], " <b>" in comment))
 
     def test_a_removed_block_accepts_too(self):
         self.commit({"main.tf": block("aws_s3_bucket.a", 'bucket = "a"')})
