@@ -12448,6 +12448,7 @@ class StepGraph(NamedTuple):
     steps: dict[str, Step]
     rules: dict[str, Deps]  # maps each rule to the edges that it adds
     notes: list[str]  # messages about dependencies that were dropped to break loops
+    unsure_loop: Sequence[str] = ()  # these steps form a loop, if their uncertain changes happen
 
     def wait(self, step: Step, others: Iterable[str], rule: str) -> None:
         """Make ``step`` wait for ``others``, and record ``rule`` as the reason."""
@@ -13967,7 +13968,8 @@ class Apply:
 #   its causes:    WayBack, explanation, chain_of, order_asked, told_changes, ToldChange, ORDER
 #   its dangers:   change_findings, LOSS_RULES, way_to_read_early, what_it_had, name_places,
 #                  RULES_THAT_STOP_A_PLAN, IGNORE_MARK, word_in_comment, takes_something_along,
-#                  IF_MEANT, MOST_NAMED_INSTANCES
+#                  IF_MEANT, MOST_NAMED_INSTANCES, ASK_ABOUT_LOOP, lifecycle_switch, loop_finding,
+#                  members_of_cycle, with_reported_loop
 
 
 # --- the record of a change -----------------------------------------------------------
@@ -14189,6 +14191,17 @@ class Recorded(NamedTuple):
     attributes: Attributes = {}
 
 
+def members_of_cycle(error: str) -> list[str]:
+    """Return the nodes in the "Error: Cycle" of a real tool, or nothing for any other error."""
+    _, _, names = " ".join(error.split()).partition("Cycle: ")
+    return names.split(", ") if error.startswith("Cycle: ") else []
+
+
+ASK_ABOUT_LOOP = ("The loop has a destroy in it, so it comes from what the state remembers. For the"
+                  " reason of each edge, name the commit that was applied, or pass the saved plan:\n"
+                  "  minigraph review -since=COMMIT{}\n  minigraph review -plan=SAVED_PLAN")
+
+
 class PlanSource(NamedTuple):
     """What the source of a plan has. The defaults describe a plan file of the real tools."""
 
@@ -14208,6 +14221,11 @@ class PlanSource(NamedTuple):
     is_cut_off: bool = False  # a part of the text is missing
     has_other_inputs: bool = True  # whether it may have been made with values that no file has
 
+    @property
+    def loop(self) -> list[str]:
+        """The nodes that its error names, if that is about a loop."""
+        return members_of_cycle(self.error)
+
 
 class RealPlan(NamedTuple):
     """A plan or a forecast, with everything needed to order its steps."""
@@ -14225,6 +14243,11 @@ class RealPlan(NamedTuple):
     dormant: Sequence[Planned] = ()  # what comes and goes in blocks that a caller may switch on
     lacking: Sequence[str] = ()  # the changed objects whose blocks are not in the configuration
     remarks: Sequence[str] = ()  # notes that do not follow from the source
+    old_needs: Deps = {}  # without a state, what the changing blocks need in the old files
+    new_needs: Deps = {}
+    # The deleted objects that may have inherited create_before_destroy. The real tools store that
+    # only in some applies.
+    unsure_flags: Collection[str] = ()
 
 
 def as_planned(value: Value) -> Value:
@@ -14268,11 +14291,14 @@ def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> 
                if change.action is Action.UNDECIDED and not change.obstacle]
     reasons = [f"{change.name} ({change.reason})" for change in plan.changes
                if change.reason not in PLAN_REASONS + TOFU_REASONS]
+    flagged = some(sorted(plan.unsure_flags), 3)
     newer = ("minigraph does not know the {} of {}, so this answer may be incomplete. A newer"
              " minigraph may know it.")
     notes = [
         (of_order and deletes and not source.orders_deletions, FLAG_UNKNOWN),
         (not (source.has_state or source.has_unchanged), TEXT_LACKS),
+        (of_order and bool(plan.unsure_flags), f"Only the state tells whether {flagged} has inherited"
+                                               " create_before_destroy, so its turn is uncertain."),
         (not source.has_values, STREAM_LACKS),
         (of_failure and source.has_errored, failure_text(source)),
         (of_failure and source.is_cut_off, INCOMPLETE),
@@ -14906,7 +14932,8 @@ def printed_line(line: str) -> PrintedLine:
     sign, key, block, text = parts.groups("")
     return PrintedLine(
         sign, str(printed_value(key or block)), is_argument=bool(key), is_block=bool(block),
-        text=re.sub(rf" ({FORCES}|# whitespace changes|{SPACES_FORCE})\Z", "", text),
+        # OpenTofu repeats the remark before the arrow, if the new value is not known.
+        text=re.sub(rf' ({FORCES}|# whitespace changes|{SPACES_FORCE})(?=( -> [^"]*)?\Z)', "", text),
         column=parts.start(2 if key else 4), forces=line.endswith((FORCES, SPACES_FORCE)))
 
 
@@ -15218,6 +15245,12 @@ def planned_configuration(config: Config, tool: Tool = ANY_TOOL) -> PlannedConfi
     return found
 
 
+def without_flags(plan: RealPlan, names: Iterable[str]) -> RealPlan:
+    """Return a plan as it is if the state has no create_before_destroy for some objects."""
+    objects = {name: plan.objects[name]._replace(create_before_destroy=False) for name in names}
+    return plan._replace(objects={**plan.objects, **objects}, unsure_flags=())
+
+
 def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     """Build the graph of a plan's steps with ``apply_graph``. A loop of the real tool stays."""
     steps = real_steps(plan, config)
@@ -15228,30 +15261,57 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
     needs = needs_in_real_plan(plan, steps if has_destroys else [], config.deps)
     configured = with_instances(steps, config.deps, plan.tool.runs_modules_apart)
     steps += action_steps(plan, config, configured)
-    graph = apply_graph(steps, configured, between_providers(steps, configured, [needs]))
+    needs = between_providers(steps, configured, needs)
+    graph = apply_graph(steps, configured, needs)
     graph.steps.update(loose)
     graph.deps.update((name, set()) for name in loose)
-    if find_cycle(graph.deps) and not has_real_loop(graph, plan):
-        graph = break_loops(graph)
+    if find_cycle(graph.deps):
+        # The real tool drops an edge between two providers that would close a loop. But it does so
+        # before create_before_destroy turns edges around (tryInterProviderDestroyEdge).
+        unturned = apply_graph([step._replace(late=False) for step in steps], configured, needs)
+        avoided = {name for members in tangles(unturned.deps) for name in members}
+        if not real_loop_in(graph, plan, avoided, with_unsure=False):
+            unsure = real_loop_in(graph, plan, avoided, with_unsure=True)
+            graph = break_loops(graph)._replace(unsure_loop=unsure)
+    if plan.unsure_flags and plan.source.binds_real_tool and not graph.unsure_loop:
+        other = real_graph(without_flags(plan, plan.unsure_flags), config)
+        graph = graph._replace(unsure_loop=other.unsure_loop or sorted(
+            other.steps.keys() & (find_cycle(other.deps) or ())))
+    graph.notes.extend([unsure_loop_text(graph.unsure_loop)] if graph.unsure_loop else [])
     graph.notes.extend(notes_on(plan))
     return targeted(graph, plan.targets, configured) if plan.targets else graph
 
 
-def has_real_loop(graph: StepGraph, plan: RealPlan) -> bool:
-    """Return whether the real tool refuses these steps with "Error: Cycle".
+def real_loop_in(graph: StepGraph, plan: RealPlan, avoided: set[str], with_unsure: bool) -> list[str]:
+    """Return some steps for which the real tool ends in "Error: Cycle", or may.
 
-    It avoids loops that a destroy would close between two providers. And the JSON of a plan does
+    Among the ``avoided`` steps, only a loop within one provider counts. And the JSON of a plan does
     not say in which direction the edges of a removed object go.
     """
     for members in tangles(graph.deps) if plan.source.binds_real_tool else ():
-        steps = [graph.steps[name] for name in members if name in graph.steps]
-        for provider in {step.change.provider for step in steps}:
-            unsure = {step.name for step in steps if step.change.provider != provider
-                      or step.change.action is Action.DELETE and not plan.source.orders_deletions}
-            if any(len(graph.steps.keys() & loop) > 1
-                   for loop in tangles(within(graph.deps, set(members) - unsure))):
-                return True
-    return False
+        changes = {name: graph.steps[name].change for name in members if name in graph.steps}
+        unsure = {name for name, each in changes.items()
+                  if (each.doubt or each.name in plan.unsure_flags) and not with_unsure
+                  or each.action is Action.DELETE and not plan.source.orders_deletions}
+        for provider in sorted({each.provider for each in changes.values()}):
+            others = {name for name in avoided & changes.keys() if changes[name].provider != provider}
+            for loop in tangles(within(graph.deps, set(members) - unsure - others)):
+                if len(found := sorted(changes.keys() & loop)) > 1:
+                    return found
+    return []
+
+
+def unsure_loop_text(steps: Sequence[str]) -> Message:
+    """Return the words for a loop that only a real plan can confirm."""
+    return Message(f"It is uncertain whether {some(steps, 4)} form a loop",
+                   'If they do, the real plan ends in "Error: Cycle".')
+
+
+def with_reported_loop(plan: RealPlan, config: PlannedConfig) -> RealPlan:
+    """Return the text of a plan that ends in a loop, with a state that explains it if we find one."""
+    named = [name for name in plan.unsure_flags if destroy_node(name) in plan.source.loop]
+    plan = plan._replace(source=plan.source._replace(binds_real_tool=True), unsure_flags=())
+    return plan if find_cycle(real_graph(plan, config).deps) else without_flags(plan, named)
 
 
 def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> list[Step]:
@@ -15285,6 +15345,17 @@ def action_steps(plan: RealPlan, config: PlannedConfig, configured: Deps) -> lis
     return steps
 
 
+def way_out_of_loop(steps: Sequence[Step]) -> str:
+    """Return how to get past a loop among some steps."""
+    start = "The real tool cannot apply this plan. Apply in two steps: first"
+    early = sorted({(step.change.previous or step.change.address).block
+                    for step in steps if step.destroys and not step.late})
+    if early and any(step.late for step in steps):
+        return (f"{start} add only create_before_destroy to {', '.join(early)} in the old files."
+                " Then make this change, and keep that setting in the blocks that stay.")
+    return f"{start} remove the old dependency, without replacing anything. Then make the rest."
+
+
 def step_loops(graph: StepGraph, config: PlannedConfig) -> list[Diagnostic]:
     """Return an error for each loop among the steps of a plan, with the reason for each edge."""
     found = []
@@ -15295,12 +15366,16 @@ def step_loops(graph: StepGraph, config: PlannedConfig) -> list[Diagnostic]:
             loop = loops[0]
             lines = [f"  {name} waits for {other}: {step_reason(graph, config, name, other)}"
                      for name, other in zip(loop, loop[1:])]
-            advice = ("The real tool cannot apply this plan. Apply in two steps: first remove the old"
-                      " dependency, or set create_before_destroy alike on all of these, without"
-                      " replacing anything. Then make the rest of the change.")
+            advice = way_out_of_loop([graph.steps[name] for name in sorted(steps)])
             found.append(cycle_diagnostic(loop, lines, advice)._replace(
                 address=graph.steps[loop[0]].address))
     return found
+
+
+def loop_finding(loop: Diagnostic) -> Finding:
+    """Return one of the ``step_loops`` as a finding."""
+    edges = "\n".join(loop.detail.splitlines()[:loop.rows])
+    return Finding("loop", "error", loop.address, "", Message(loop.summary, edges), loop.advice)
 
 
 def step_reason(graph: StepGraph, config: PlannedConfig, name: str, other: str) -> str:
@@ -15344,20 +15419,25 @@ def real_steps(plan: RealPlan, config: PlannedConfig) -> list[Step]:
     return steps
 
 
-def needs_in_real_plan(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> Needs:
+def needs_in_real_plan(plan: RealPlan, steps: Sequence[Step], configured: Deps) -> list[Needs]:
     """Return the direct and indirect dependencies of each step's object.
 
-    They come from the state for existing objects, and from the configuration for new ones.
+    They come from the state for existing objects, and from the configuration for new ones. Without
+    a state, both revisions count, but no dependency leads through the one and on through the other.
     """
-    behind = cache(partial(reachable, configured))
-    listed = {address: set(plan.objects[address].dependencies)
-              if address in plan.objects and not is_data(address)
-              else behind(read_address(address).block)
-              for address in dict.fromkeys(step.address for step in steps)}
-    needs = needs_of_objects(listed, Needs("recorded", listed, {}))
+    changes: dict[str, Planned] = {step.address: step.change for step in steps}
+    stored = {address for address in changes if address in plan.objects and not is_data(address)}
     if plan.source.has_state:
-        return needs
-    return needs._replace(onward={**needs.onward, **needs.first})
+        behind = cache(partial(reachable, configured))
+        listed = {address: set(plan.objects[address].dependencies) if address in stored
+                  else behind(change.block) for address, change in changes.items()}
+        return [needs_of_objects(changes, Needs("recorded", listed, {}))]
+    then = {address: plan.old_needs.get((change.previous or change.address).block, set())
+            for address, change in changes.items() if address in stored}
+    now = {address: plan.new_needs.get(change.block, set())
+           for address, change in changes.items() if not change.action.removes}
+    return [needs_of_objects(changes, Needs("recorded", then, plan.old_needs)),
+            needs_of_objects(changes, Needs("configured", now, plan.new_needs))]
 
 
 def targeted(graph: StepGraph, targets: Sequence[str], configured: Deps) -> StepGraph:
@@ -15396,28 +15476,45 @@ def created_first(deps: Deps, causes: Causes) -> set[str]:
     return asking | reachable(deps, *asking)
 
 
+def recorded_provider(scope: Scope, block: Block) -> str:
+    """Return the provider of a block as a state names it, without the host."""
+    home, address = provider_block(scope, provider_of(block))
+    name, *alias = address.split(".")[1:] if address else provider_of(block).split(".")
+    source = provider_sources(home.config).get(name, f"hashicorp/{name}")
+    return home.prefix + ".".join([f'provider["/{source}"]', *alias])
+
+
 def with_state_from_files(plan: RealPlan, old: Config, new: Config) -> RealPlan:
     """Add what a state would record to a plan, from the old and the new files.
 
     A state has what an object needed, and a refresh adds what it needs now. The files also tell
-    which replacements create first, if the source of the plan does not.
+    its provider, and which replacements create first if the source of the plan does not.
     """
     graphs = [shared_graph(old), shared_graph(new)]
-    changing = {each.block for each in plan.changes if each.action is not Action.NO_OP}
+    changing = {address.block for each in plan.changes if each.action is not Action.NO_OP
+                for address in (each.address, each.previous) if address}
     then, now = (contract(certain(*graph), changing) if changing else {} for graph in graphs)
     was_first, is_first = (created_first(*graph) for graph in graphs)
+    providers = {node: recorded_provider(causes.scopes[node.removesuffix(block.address)], block)
+                 for _, causes in graphs for node in changing
+                 if (block := causes.block_of(node)) and block.kind in RESOURCES}
     changes = []
     objects = {}
     for change in plan.changes:
+        former = (change.previous or change.address).block
         is_unordered = change.action.replaces and not plan.source.orders_replacements
         if is_unordered and change.block in is_first:
             change = change._replace(action=Action.CREATE_THEN_DELETE)
-        changes.append(change)
+        changes.append(change._replace(provider=providers.get(change.block) or providers.get(former, "")))
         if change.action is not Action.CREATE:
-            former = (change.previous or change.address).block
             objects[change.name] = Recorded((*then.get(former, ()), *now.get(change.block, ())),
                                             former in was_first)
-    return plan._replace(changes=changes, objects=objects)
+    unsure = {each.name for each in changes
+              if each.action is Action.DELETE and objects[each.name].create_before_destroy
+              and not has_lifecycle_flag(graphs[0][1].block_of((each.previous or each.address).block),
+                                         "create_before_destroy")}
+    return plan._replace(changes=changes, objects=objects, old_needs=then, new_needs=now,
+                         unsure_flags=unsure)
 
 
 def with_hidden_rest(change: Planned) -> Planned:
@@ -15478,7 +15575,8 @@ PLACES = (  # attributes that scope a name: two objects in different regions can
     "vpc_id", "role", "user", "group", "cluster", "path", "parent", "type")
 OWN_WORDS = {*NAMES, "id", "arn", "tags", "tags_all", "labels"}  # an object's own names and tags
 # These arguments and blocks only mention a name. The cloud keeps no link, so it refuses nothing.
-MERE_MENTION = lazy_pattern(r"(\w+_)?(filters?|filter_expression|dimensions|description)")
+MERE_MENTION = lazy_pattern(
+    r"(\w+_)?(filters?(_(?!ids?\Z|arns?\Z)\w+)?|dimensions?|description|event_pattern)")
 HAPPENED = {"replace_because_tainted": "is tainted",
             "replace_by_request": "was named with -replace"}
 
@@ -15607,6 +15705,25 @@ def steps_in_gaps(graph: StepGraph, names: Sequence[str]) -> dict[str, int]:
     return {name: bin(before[name] & after[destroy_node(name)]).count("1") for name in names}
 
 
+IN_ITS_OWN_APPLY = ("\nApply that setting alone first. Together with this change, it would end in"
+                    ' "Error: Cycle".')
+
+
+def looping_if_created_first(review: PlanReview, blocks: set[str]) -> set[str]:
+    """Return those of some blocks for which create_before_destroy would close a loop of steps."""
+    plan = review.plan
+    if not blocks:
+        return set()
+    spread = blocks | reachable(review.config.deps, *blocks)
+    changes = [each._replace(action=Action.CREATE_THEN_DELETE)
+               if each.action.replaces and each.block in spread else each for each in plan.changes]
+    source = plan.source._replace(binds_real_tool=True, orders_deletions=True)
+    graph = real_graph(plan._replace(changes=changes, source=source), review.config)
+    members = {graph.steps[name].change.block for loop in [*tangles(graph.deps), graph.unsure_loop]
+               for name in loop if name in graph.steps}
+    return blocks & (members | reachable(invert(review.config.deps), *members))
+
+
 def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed and recreated while others use it."""
     found = []
@@ -15614,6 +15731,7 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
               if (users := [user for user in review.users(change, Action.UPDATE, Action.NO_OP)
                             if change.block in review.direct.get(user.block, ())])]
     between = steps_in_gaps(review.graph, [change.name for change, _ in in_use])
+    looping = looping_if_created_first(review, {change.block for change, _ in in_use})
     for change, users in in_use:
         silent = [user.name for user in users if user.action is Action.NO_OP]
         names = silent + [user.name for user in users if user.action is Action.UPDATE]
@@ -15623,7 +15741,7 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
         unseen = f"The plan's text does not mention {some(silent)}." if silent else ""
         found.append((not silent, -steps, Finding(
             "gone-while-used", "warning", change.name, names[0], Message(claim, unseen),
-            create_first(review, change))))
+            create_first(review, change) + IN_ITS_OWN_APPLY * (change.block in looping))))
     return (finding for _, _, finding in sorted(found))
 
 
@@ -15717,11 +15835,20 @@ def way_to_keep(change: Planned) -> str:
                 change.reason, "undo the edit of its arguments")
 
 
-def prevented_changes(plan: RealPlan, config: PlannedConfig) -> Iterator[Finding]:
+def lifecycle_switch(body: Term | None, name: str) -> bool | None:
+    """Return a setting of an object's lifecycle, which OpenTofu 1.12 lets come from a variable."""
+    written = settings_of(body.block.body, "lifecycle").get(name) if body else None
+    if not body or written is None:
+        return None
+    value = unmarked(value_or_unknown(name, partial(body.module.evaluate, written)))
+    return value in (True, "true") if isinstance(value, (bool, str)) else None
+
+
+def prevented_changes(plan: RealPlan, root: ModuleInstance) -> Iterator[Finding]:
     """Report each change that prevent_destroy will stop."""
     for change in plan.changes:
         if change.action.destroys and not (change.doubt or change.deposed) and (
-                has_lifecycle_flag(config.causes.block_of(change.block), "prevent_destroy")):
+                lifecycle_switch(term_of(root, change.address), "prevent_destroy")):
             verb = "destroyed" if change.action is Action.DELETE else "replaced"
             way = way_to_keep(change).capitalize() if change.reason in HAPPENED else "Undo the edit"
             yield Finding("prevent-destroy", "error", change.name, "",
@@ -18155,9 +18282,15 @@ def change_findings(way: WayBack, imports: Sequence[Block] = (),
     found = []
     plan = facts.plan
     late = list(late_reads(way))
-    dangers = one_a_block([*prevented_changes(plan, config), *late])
-    if real_destructions(plan):
-        dangers += plan_findings(plan, real_graph(plan, config), config, facts.losses.renamed)
+    dangers = one_a_block([*prevented_changes(plan, facts.root), *late])
+    graph = real_graph(plan, config) if any(each.action.destroys for each in plan.changes) else None
+    if graph and real_destructions(plan):
+        dangers += plan_findings(plan, graph, config, facts.losses.renamed)
+    if graph and not plan.source.has_other_inputs:  # a real plan reports its own failure
+        dangers += [] if find_cycle(config.deps) else map(loop_finding, step_loops(graph, config))
+        dangers += [Finding("loop", "note", graph.steps[name].address, "",
+                            unsure_loop_text(graph.unsure_loop), "Make a real plan.")
+                    for name in graph.unsure_loop[:1]]
     for finding in dangers:
         block = config.causes.block_of(without_keys(finding.address))
         if block and is_downloaded(block.spot) and finding.rule in ("gone-while-used", "name-taken",
@@ -19417,8 +19550,7 @@ class Assumption(Enum):
 #    the change of its target first, so the unknowns of a replacement flow on and force more.
 # 4. Each old object that has no place any more is removed.
 
-FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, binds_real_tool=False,
-                             has_other_inputs=False)
+FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, has_other_inputs=False)
 LOCK_FILE = ".terraform.lock.hcl"
 CHANGING = (Action.UPDATE, Action.DELETE_THEN_CREATE)  # what happens to an object that is edited
 AFTER_THE_PLAN = ("provisioner", "connection")  # only an apply evaluates these blocks
@@ -19819,7 +19951,7 @@ class Forecast:
         #    a removed stack only stay behind, so no finding and no cause looks at them.
         is_affected = change.block in self.affected and bool(self.new.config.sources)
         if is_affected and change.kind != "module":
-            names = names | {"id", "arn"}
+            names = names | {"id", "self_link" if change.kind.startswith("google_") else "arn"}
         was = attributes_of(former, names, is_affected) if former else {}
         becomes = attributes_of(body, names, is_affected) if body else {}
         listed = type_row(change.kind).get("secret", ())
@@ -19854,8 +19986,7 @@ class Forecast:
                 continue
             body = term_of(self.new, end)
             # 1. A removed block, or destroy = false in the lifecycle, keeps the object itself.
-            lifecycle = settings_of(body.block.body, "lifecycle") if body else {}
-            is_forgotten = is_part(end.block, forgotten) or lifecycle.get("destroy") is False
+            is_forgotten = is_part(end.block, forgotten) or lifecycle_switch(body, "destroy") is False
             # 2. Under a count or for_each that was not known, there may be no such object.
             doubt = Doubt.MAY_EXIST if open_switches(former) else None
             # 3. A missing module may have held nothing but what is taken out of it, and Terragrunt
@@ -19915,6 +20046,8 @@ class Forecast:
                 changes[address] = self.with_attributes(change, self.former(address), body)
             else:
                 changes[address] = change
+            if change.action.replaces and lifecycle_switch(body, "destroy") is False:
+                changes[address] = changes[address]._replace(action=Action.FORGET_THEN_CREATE)
         changes.update((each.address, each) for each in self.removals())
         plan = RealPlan(list(changes.values()), FORECAST_SOURCE, drift=drift, tool=self.tool)
         return with_state_from_files(plan, self.old.config, self.new.config)
@@ -22989,6 +23122,10 @@ OFTEN_NEEDED = [  # besides those of HIDDEN
            "aws_internet_gateway",
            waiter="aws_(instance|autoscaling_group|a?lb|elb|eks_node_group|ecs_service)"),
     Hidden("Azure often refuses two such changes at once.", ONE_AT_A_TIME, waiter=ONE_AT_A_TIME)]
+ACCOUNT_AND_GRANT = lazy_pattern(  # the grant may be for that very account, which has to come first
+    r"\w+_(service_account(_v1)?|iam_(role|user|group)|assigned_identity|service_principal)"
+    r" \w+_(iam_(member|binding)|role_assignment|policy_attachment|(role|user|group)_policy"
+    r"|role_binding(_v1)?)")
 WITHOUT_API = r"(random|time|tls|null|local)_\w+|terraform_data"
 
 
@@ -22997,6 +23134,7 @@ class Clue(NamedTuple):
 
     points: float
     sentence: str
+    is_reason: bool = False  # whether it is enough for a line to paste
 
 
 class Suspect(NamedTuple):
@@ -23004,7 +23142,7 @@ class Suspect(NamedTuple):
 
     address: str
     reason: str
-    fix: str  # the line to add, with the block that it goes into if that is not the one in question
+    fix: str  # the line to add, with its block if that is another. It is "" for a mere guess
     strong: bool = True
 
 
@@ -23029,7 +23167,8 @@ def clue_from_types(waiter: str, needed: str) -> Clue | None:
     for row in OFTEN_NEEDED + HIDDEN:
         if re.fullmatch(row.waiter, waiter) and re.fullmatch(row.needed, needed):
             return Clue(1, row.wrong if row in OFTEN_NEEDED else
-                        f"Other stacks often make their {waiter} wait for their {needed}.")
+                        f"Other stacks often make their {waiter} wait for their {needed}.",
+                        is_reason=row in OFTEN_NEEDED)
     return None
 
 
@@ -23083,7 +23222,7 @@ class Suspicion:
             rarity = 1 / math.sqrt(max(1, len(self.users[each]) - 1))
             told = f"Both use {each}." if near[each] == 1 else (
                 f"It uses {each}, which {waiter} needs through other resources.")
-            found.append(Clue(1.5 * rarity / near[each], told))
+            found.append(Clue(1.5 * rarity / near[each], told, is_reason=True))
         return max(found, default=None)
 
     def clue_from_habits(self, waiter: str, needed: str) -> Clue | None:
@@ -23106,6 +23245,14 @@ class Suspicion:
             elif word in self.words[waiter] and self.kind_of(waiter) != self.kind_of(needed):
                 found.append(Clue(rarity, f'Both have "{word}" in their names.'))
         return Clue(sum(each.points for each in found), max(found).sentence) if found else None
+
+    def mentions(self, block: str, error: str, ids: Iterable[str] = ()) -> list[Clue]:
+        """Return a clue if an error names an object. The name may be a secret, so it is not told."""
+        names = [("address", block), ("name", own_name(self.survey.found[block])[0]),
+                 *(("id", text) for text in ids)] if error else []
+        found = [what for what, name in names if len(name) > 3 and name in error
+                 and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-])", error)]
+        return [Clue(4, f"The error mentions its {what}.", True) for what in found[:1]]
 
     def clues(self, waiter: str, needed: str) -> list[Clue]:
         """Return the guesses that speak for a dependency."""
@@ -23160,7 +23307,7 @@ class Suspicion:
         for (node, edge), seen in edges.items():
             row = by_rule[edge].pair.row if edge in by_rule else None
             if row and (row.on_destroy or row is BY_NAME or node not in destroyed):
-                weighed[node, edge] = [Clue(RULE_POINTS, row.wrong), *sorted(seen, reverse=True)]
+                weighed[node, edge] = [Clue(RULE_POINTS, row.wrong, True), *sorted(seen, reverse=True)]
             else:
                 weighed[node, edge] = sorted([*seen, *self.clues(*edge)], reverse=True)
         points = {key: sum(each.points for each in clues) for key, clues in weighed.items()}
@@ -23173,21 +23320,26 @@ class Suspicion:
                 continue
             if advice := self.advice(*edge, by_rule.get(edge)):
                 fix = line_for(node, *advice)
-                if not advice[0] or all(each.fix != fix for each in found[node]):
+                kinds = " ".join(self.survey.found[end].kind for end in edge)
+                if advice[0] and (ACCOUNT_AND_GRANT.fullmatch(kinds)
+                                  or not any(each.is_reason for each in weighed[node, edge])):
+                    fix = ""
+                if not (fix and advice[0]) or all(each.fix != fix for each in found[node]):
                     reason = " ".join(each.sentence for each in weighed[node, edge][:2])
                     found[node].append(
                         Suspect(other, reason, fix, points[node, edge] >= STRONG_POINTS))
         return found
 
 
-def suspects_of(survey: Survey, node: str, is_destroy: bool = False) -> list[Suspect]:
+def suspects_of(survey: Survey, node: str, is_destroy: bool = False,
+                error: str = "") -> list[Suspect]:
     """Return what a block perhaps should wait for. In a destroy, those are the ones that need it."""
     if node not in survey.found or not calls_an_api(survey.found[node]):
         return []
     suspicion = Suspicion(survey)
-    edges = [(node, (other, node) if is_destroy else (node, other))
-             for other in suspicion.unordered(node)]
-    return suspicion.suspects(dict.fromkeys(edges, ()), [node] if is_destroy else []).get(node, [])
+    edges = {(node, (other, node) if is_destroy else (node, other)): suspicion.mentions(other, error)
+             for other in suspicion.unordered(node)}
+    return suspicion.suspects(edges, [node] if is_destroy else []).get(node, [])
 
 
 # --- reviewing directories ------------------------------------------------------------
@@ -23608,7 +23760,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   a change:      revisions_of, Revisions, listed_runs, observed_runs, comparison_of, Comparison,
 #                  own_stack, ComparedStack, order_change, OrderChange, Told, new_findings,
 #                  new_errors, new_problems_between
-#   its ledger:    FileAccount, Account, inputs_used, progress
+#   its ledger:    FileAccount, Account, inputs_used, progress, is_data_file
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -31741,7 +31893,8 @@ def new_problems_between(change: Revisions) -> list[Diagnostic]:
 #   answers:       Timings, timings_of, is_a_destroy, starts_of, predicted_times, EdgeCost,
 #                  edge_costs
 #   failures:      Ending, ending_of, Failure, FailureKind
-#   durations:     elapsed_text, length_text, seconds_number
+#   durations:     elapsed_text, length_text, seconds_number, LISTED, READING, ending_from_errors,
+#                  whole_errors, with_logged_modules, without_wrapping
 
 
 # --- the log of an apply --------------------------------------------------------------
@@ -32214,6 +32367,28 @@ def is_a_destroy(apply: LoggedApply, graph: Deps) -> bool:
     return not any(is_resource(node) and not is_data(node) for node in users)
 
 
+def with_logged_modules(graph: Deps, missing: Collection[str], log: str) -> Deps:
+    """Return a graph with the blocks that a log shows of some modules whose files are not here.
+
+    We take it that each has waited for the one of its module that ended last before it began.
+    """
+    from bisect import bisect_left
+    graph = dict(graph)
+    steps = [step for each in logged_applies(log)[-1:] for step in each.steps] if missing else []
+    for module in missing:
+        own = [each for each in steps if without_keys(each.address).startswith(f"{module}.")]
+        inner: Deps = {without_keys(each.address): set(graph[module]) for each in own}
+        made = [each for each in own if each.action != "delete"]
+        blocks = grouped(made or own, lambda each: without_keys(each.address))
+        ends = sorted((max(each.ended for each in found), block) for block, found in blocks.items())
+        for block, found in blocks.items():
+            if earlier := bisect_left(ends, (found[0].began, "")):
+                waiter, needed = (block, ends[earlier - 1][1])[::1 if made else -1]
+                inner[waiter].add(needed)
+        graph.update({**inner, module: graph[module] | inner.keys()})
+    return graph
+
+
 def timings_of(logged: Sequence[Timed], graph: Deps | None = None,
                tool: Tool = ANY_TOOL) -> Timings:
     """Return where an apply spent its time. ``graph`` says what each resource or local needs."""
@@ -32570,6 +32745,7 @@ def edge_costs(timings: Timings, planned: PlannedConfig, tool: Tool) -> list[Edg
 # --- what an error says ---------------------------------------------------------------
 # "DependencyViolation: resource sg-1 has a dependent object"  ->  FailureKind.IN_USE
 
+STILL_OR_STEP = lazy_pattern(r": (Still )?\w+ing\.\.\.| complete after \d")
 MOST_ERROR_LINES = 60  # of one error; in a log without boxes, nothing else tells where it ends
 
 
@@ -32601,6 +32777,7 @@ ERROR_WORDS = [
      "expired token|invalid client token|bad credentials|no valid credential"
      "|deletion protection|scope locked|inconsistent (result|final plan)|plugin did not respond"
      "|command not found"),
+    (FailureKind.INVALID, "cannot find (version|upgrade)"),  # no apply makes a version of an engine
     (FailureKind.BUSY,
      "throttl|too many (requests|concurrent)|slow down|rate (limit|exceeded)|exceeded rate"
      "|(request|bandwidth|mutation) limit exceeded|throughput exceeded|retry quota|per (min|sec)"
@@ -32644,6 +32821,9 @@ ERROR_WORDS = [
 # Names, addresses and quoted commands say nothing about an error. Azure quotes its codes too.
 USERS_WORDS = (r"""\w+://\S+|\barn:\S+|(?<![\w="])"[^"\s]*"|\([^()\s]*\)"""
                r"|running command '.*': exit|(?<![\w/-])[a-z\d]+[-_/][\w/-]+")
+# Nor does the name of the type or of the call, as in "creating Lambda Permission".
+NAME_OF_TYPE = (r"\b(?i:creating|updating|modifying|deleting|putting|adding|reading|setting|attaching"
+                r"|waiting for)( [A-Z]\w*)+|operation error [\w ]+: \w+,")
 
 
 @cache
@@ -32654,7 +32834,7 @@ def error_pattern(words: str) -> re.Pattern[str]:
 
 def kind_of_error(text: str, action: str) -> FailureKind:
     """Return what the error of a step says."""
-    said = re.sub(USERS_WORDS, " ", " ".join(text.split()))
+    said = re.sub(f"{USERS_WORDS}|{NAME_OF_TYPE}", " ", " ".join(text.split()))
     for kind, words in ERROR_WORDS:
         fits_action = kind is not FailureKind.IN_USE or action != "create"
         if fits_action and error_pattern(words).search(said):
@@ -32663,8 +32843,23 @@ def kind_of_error(text: str, action: str) -> FailureKind:
     return FailureKind.OTHER
 
 
-def whole_errors(text: str) -> list[tuple[str, str]]:
-    """Return the address and the text of each error in a log, without the code that it quotes."""
+def may_order_help(kind: FailureKind | None, error: str) -> bool:
+    """Return whether an edge might avoid an error. None empties a bucket that others have filled."""
+    is_full = error_pattern("(bucket|repository).{0,60}not empty|containing objects").search(error)
+    return bool(kind and kind.is_about_order and not is_full)
+
+
+def without_wrapping(text: str) -> str:
+    """Join the lines of a boxed error that PowerShell has wrapped. Only the first has its bar."""
+    text = re.sub("Γöé|â”‚|Ôöé", "│", text)  # the bar, as three code pages of Windows show it
+    text = re.sub("Γò╡|â•µ|ÔòÁ", "╵", text)
+    return re.sub(r"(?m)^│.*\n(?:[^│╷╵\s].*\n){1,20}(?=[│╵])",
+                  lambda found: found[0] if STILL_OR_STEP.search(found[0]) else
+                  " ".join(map(str.strip, found[0].splitlines())) + "\n", text)
+
+
+def whole_errors(text: str, with_code: bool = False) -> list[tuple[str, str]]:
+    """Return the address and the text of each error in a log, perhaps with the code that it quotes."""
     told = [as_map(event.get("diagnostic")) for _, event in events_in(text)]
     if any(told):
         return [(str(each.get("address", "")), f"{each.get('summary')}\n{each.get('detail', '')}")
@@ -32676,12 +32871,13 @@ def whole_errors(text: str) -> list[tuple[str, str]]:
         if sign and not re.search(rf"{INNER_ERROR}|\w\Z", before):
             errors.append([rest])
             margin = len(before)
-        elif re.search(r"╵|Warning: |: (Still )?\w+ing\.\.\.| complete after \d", line):
+        elif re.search("╵|Warning: ", line) or STILL_OR_STEP.search(line):
             margin = None
         elif margin is not None and len(errors[-1]) < MOST_ERROR_LINES:
             errors[-1].append(line[margin:])
     quoted = r"(?m)^\s*(with \S.*,|on \S+ line \d.*|\d+:( .*)?)$"
-    return [("".join(re.findall(r"(?m)^\s*with (\S.*),$", error)[:1]), re.sub(quoted, "", error))
+    return [("".join(re.findall(r"(?m)^\s*with (\S.*),$", error)[:1]),
+             error if with_code else re.sub(quoted, "", error))
             for error in map("\n".join, errors)]
 
 
@@ -32892,14 +33088,6 @@ class Inquiry:
         block = without_keys(address)
         return next(filter(self.survey.found.__contains__, module_paths(block)), block)
 
-    def mentions(self, block: str, error: str) -> list[Clue]:
-        """Return a clue if an error names an object. The name may be a secret, so it is not told."""
-        names = [("address", block), ("name", own_name(self.survey.found[block])[0]),
-                 *(("id", text) for _, text in self.ids.get(block, ()))]
-        found = [what for what, name in names if len(name) > 3 and name in error
-                 and re.search(rf"(?<![\w.-]){re.escape(name)}(?![\w-])", error)]
-        return [Clue(4, f"The error mentions its {what}.") for what in found[:1]]
-
     def with_races(self, trouble: Trouble, missing: Iterable[Gap]) -> Trouble:
         """Add what a step needed by a rule, but did not wait for. Minor rules count too here."""
         step = trouble.step
@@ -32969,7 +33157,8 @@ class Inquiry:
                              key=lambda each: each[1], default=("", None))
             if not clue:
                 continue
-            clues = [clue, *self.mentions(other, error)]
+            clues = [clue, *self.suspicion.mentions(other, error,
+                                                    [text for _, text in self.ids.get(other, ())])]
             # 2. What keeps an API busy has begun by then, and calls an API.
             if is_busy:
                 if when != "after" and calls_an_api(self.survey.found[other]):
@@ -32999,7 +33188,7 @@ class Inquiry:
             if kind in searches:
                 found[number] = trouble.but(
                     suspects=trouble.failure.suspects + searches[kind](trouble.step))
-            if kind and kind.is_about_order:
+            if may_order_help(kind, trouble.error):
                 edges.update(((blocks[number], edge), clues) for edge, clues in self.edges(trouble))
         destroyed = {block for each, block in zip(found, blocks) if each.step.action == "delete"}
         guesses = self.suspicion.suspects(edges, destroyed)
@@ -33022,6 +33211,38 @@ def ending_of(apply: LoggedApply, timings: Timings, text: str, graph: Deps,
         survey = Survey(planned.deps, planned.causes)
         troubles = Inquiry(survey, apply, timings, left).explained(troubles)
     return ending._replace(failures=[each.failure for each in troubles])
+
+
+def block_in_error(error: str, survey: Survey) -> str:
+    """Return the one block that an error shows or names, if it has no line "with ADDRESS,"."""
+    error = " ".join(error.split())
+    shown = [*map(".".join, re.findall(r'in resource "([\w-]+)" "([\w-]+)"', error))]
+    words = {*re.findall(r"[\w./-]*\w", re.sub(KEY, "", error))}
+    signs: list[Callable[[str], bool]] = [
+        lambda node: node in words and not shown, lambda node: module_of(node)[1] in shown,
+        lambda node: len(name := own_name(survey.found[node])[0]) > 3 and name in words and not shown]
+    found = next(filter(None, ([*filter(sign, survey.found)] for sign in signs)), [])
+    return found[0] if len(found) == 1 else "".join(shown[:1])
+
+
+def ending_from_errors(text: str, planned: PlannedConfig) -> Ending:
+    """Return what the files tell about some errors whose log is not there."""
+    survey = Survey(planned.deps, planned.causes)
+    failures: list[Failure] = []
+    unnamed = []
+    for (address, error), (_, whole) in zip(whole_errors(text), whole_errors(text, with_code=True)):
+        first = without_credentials(error.partition("\n")[0].strip())
+        is_delete = bool(re.match(r"(?i)[^:]*\b(delet|destroy)", first))
+        kind = kind_of_error(error, "delete" if is_delete else "create")
+        address = address or block_in_error(whole, survey)
+        if not address:
+            unnamed.append(first)
+            continue
+        is_asked = may_order_help(kind, error) and len(failures) < MOST_INQUIRIES
+        suspects = suspects_of(survey, without_keys(address), is_delete, error) if is_asked else []
+        failures.append(Failure(destroy_node(address) if is_delete else address, None, first, [],
+                                True, kind, [], suspects))
+    return Ending([], failures, [], False, unnamed)
 
 
 # === SHOW =============================================================================
@@ -33813,14 +34034,14 @@ def order_answer(drawn: Drawn) -> OrderAnswer:
 
 
 def step_action(step: Step) -> str:
-    """Return a step's action: "create", "update", "destroy", "invoke" or "unknown"."""
+    """Return a step's action: "create", "update", "destroy", "read", "invoke" or "unknown"."""
     if step.destroys:
         return "destroy"
     is_own = isinstance(step.change, Change)
     action = OWN_ACTIONS[step.change.verb] if is_own else step.change.action
     if action is Action.UNDECIDED:
         return "unknown"
-    return action.value if action in (Action.UPDATE, Action.INVOKE) else "create"
+    return action.value if action in (Action.UPDATE, Action.READ, Action.INVOKE) else "create"
 
 
 def graph_document(drawn: Drawn) -> Document:
@@ -34500,7 +34721,7 @@ RULES_TOLD = {
     "failed-plan": "The plan is incomplete, because planning failed or its text is cut off.",
     "invalid": "The change brings an error that validate finds.",
     "prevent-destroy": "prevent_destroy will stop the plan.",
-    "loop": "Resources or moved blocks form a circle, so no order exists.",
+    "loop": "Resources, moved blocks or steps form a circle, so no order exists.",
     "always-replaced": "An argument never agrees with the cloud, so every plan replaces its object.",
     "still-declared": "The source of a moved block is still declared, which stops the plan.",
     "redundant-depends-on": "An entry of depends_on adds nothing to the order.",
@@ -34986,7 +35207,7 @@ BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
 LEAST_SCALE = 0.85  # a picture that has to shrink more than this is hard to read
 MOST_TRIED = 200  # for more boxes than this, only one layout is tried
 MOST_PASSED = 10  # an edge that crosses more rows than this goes straight, behind their boxes
-STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- "}
+STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- ", "read": "<= "}
 
 
 class Label(NamedTuple):
@@ -36106,7 +36327,8 @@ def suspect_lines(suspects: Sequence[Suspect], heading: str) -> list[str]:
     """Return some guesses under a heading, each with its reason and the line to add."""
     lines = []
     for each in suspects:
-        lines += [f"  {each.address}", wrapped(each.reason, "    "), *advice_lines(each.fix, "    ")]
+        lines += [f"  {each.address}", wrapped(each.reason, "    ")]
+        lines += advice_lines(each.fix, "    ") if each.fix else []
     return lines and [wrapped(heading), *lines]
 
 
@@ -36229,6 +36451,30 @@ def cost_document(cost: EdgeCost) -> Document:
             "total_together": seconds_number(cost.together)}
 
 
+def report_on_errors(text: str, planned: PlannedConfig) -> tuple[str, Document]:
+    """Return what the files say about errors that come without their steps, as text and as JSON."""
+    config = planned.causes.config
+    for members in filter(None, (members_of_cycle(error) for _, error in whole_errors(text))):
+        cycle = cycle_error(config, *shared_graph(config))
+        advice = ("The files here have no such loop. Ask in the directory of that stack, at the"
+                  " commit that has failed, and after init if it has remote modules.")
+        if any("(destroy" in each for each in members):
+            advice = ASK_ABOUT_LOOP.format(" -plan=THIS_TEXT" * bool(LISTED.search(text)))
+        found = cycle.diagnostics if cycle else [Diagnostic(f"Cycle: {', '.join(members)}", advice)]
+        return "".join(map(diagnostic_text, found)).lstrip(), {
+            "loops": [{"members": list(each.loop or members), "detail": each.detail} for each in found]}
+    ending = ending_from_errors(text, planned)
+    lines = ["This text has no steps, so the answer comes from the files alone.", *ending_lines(ending)]
+    if lacking := [each.name for each in ending.failures
+                   if without_keys(each.name.removesuffix(" (destroy)")) not in planned.deps]:
+        lines += ["", wrapped(f"The files here lack {some(lacking, 3)}. For suspects, ask in the"
+                              " directory of that stack, after init.")]
+    if ending.errors:
+        lines += ["", wrapped('For an error that names no resource, pass the whole log, or ask'
+                              ' "minigraph why ADDRESS".')]
+    return text_of(lines), {"ending": ending_document(ending)}
+
+
 def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Deps] = dict,
                    planned: PlannedConfig | None = None) -> tuple[str, Document, Document]:
     """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
@@ -36241,6 +36487,10 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
         raise MinigraphError(
             "This apply did not log its steps", "It was probably run with -concise, which leaves"
             " them out. Run the next one without that option, or with -json.")
+    has_changes = any(step.action not in READING for each in applies for step in each.steps)
+    errors = whole_errors(text) if planned and not has_changes else []
+    if planned and errors and (not applies or any(members_of_cycle(each) for _, each in errors)):
+        return *report_on_errors(text, planned), {"traceEvents": []}
     if not applies:
         raise MinigraphError(
             "No steps in this log",
@@ -36248,6 +36498,9 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
             ' 12s" or the same in JSON. The log of a plan does not show times.')
     if len({apply.unit for apply in applies}) > 1:
         report, document, trace = units_report(applies, graph, order())
+        if repeated := sorted(unit for unit, own in grouped(applies, lambda each: each.unit).items()
+                              if own[1:]):
+            before += wrapped(f"This log has several applies of {some(repeated, 3)}.") + "\n\n"
         return before + report, {**document, **failure}, trace
     last = applies[-1]
     timings = timings_of(last.steps, graph, tool_of(text))._replace(
@@ -36261,7 +36514,8 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
     costs = edge_costs(timings, planned, tool_of(text)) if planned and not ending else []
     document = {**timings_document(timings), **failure,
                 **present(ending=ending_document(ending) if ending else None,
-                          depends_on=[*map(cost_document, costs)])}
+                          depends_on=[*map(cost_document, costs)],
+                          applies=len(applies) if len(applies) > 1 else None)}
     after += text_of([line for each in costs for line in cost_lines(timings, each)])
     return (before + render_timings(timings, gaps_in(last), ending) + after,
             document, trace_document(timings))
@@ -37042,9 +37296,8 @@ def steps_of_plan(context: Setting) -> StepGraph:
     plan, planned, _ = asked_change(context)
     graph = real_graph(plan, planned)
     loops = step_loops(graph, planned)
-    if plan.source.error.startswith("Cycle: "):
-        loops.append(Diagnostic(plan.source.error, "The real tool cannot apply this plan. For the"
-                                ' reason of each edge, pass the file of "plan -out".'))
+    if plan.source.loop and not loops:
+        loops.append(Diagnostic(plan.source.error, ASK_ABOUT_LOOP.format(" -plan=THIS_TEXT")))
     if loops and not context.options.get("draw-cycles"):
         raise MinigraphError(loops)
     context.view.diagnostics(loops)
@@ -37120,6 +37373,8 @@ def read_planned(context: Setting) -> AskedChange:
         old = change.old.load(former or change.old.top, NO_ENVIRONMENT, config, fetched)
     if not plan.source.has_unchanged:
         plan = completed_text(plan, config, old)
+    if plan.source.loop:
+        plan = with_reported_loop(plan, planned_configuration(config, plan.tool))
     return AskedChange(plan, planned_configuration(config, plan.tool), old)
 
 
@@ -37807,6 +38062,7 @@ class Checked(NamedTuple):
 
     stacks: list[tuple[str, Callable[[], Config]]]  # each root module's directory and its loader
     orders: list[tuple[str, StackOrder]]  # the directories above stacks, with their order
+    loops: list[Diagnostic]  # those between units that hold a unit which is asked about by itself
 
     @property
     def facts(self) -> Document:
@@ -37817,7 +38073,7 @@ class Checked(NamedTuple):
     @property
     def problems(self) -> list[Diagnostic]:
         """The loops between stacks, paths that lead nowhere, and errors in Terragrunt's files."""
-        return [item for _, below in self.orders for item in problems_between(below)]
+        return self.loops + [item for _, below in self.orders for item in problems_between(below)]
 
     @property
     def absent(self) -> int:
@@ -37843,7 +38099,7 @@ def asked_log(context: Setting) -> str:
     elif is_piped and not context.arguments:  # stdin may be an unrelated pipe, so do not read it
         context.view.note(
             'Showing the last saved apply. To read stdin, use "minigraph timings -".\n\n')
-    return decoded_log(piped_or_saved(context, name), name)
+    return without_wrapping(decoded_log(piped_or_saved(context, name), name))
 
 
 def cmd_timings(context: Setting) -> int:
@@ -37856,9 +38112,11 @@ def cmd_timings(context: Setting) -> int:
     planned = planned_configuration(load_config(context.directory), tool_of(log))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
     if hidden:  # without these modules' files, the dependency graph is incomplete
-        context.view.note(missing_note(hidden) + "\n\n")
+        context.view.note(f"{missing_note(hidden)}\nThe order in there is guessed from the times.\n\n")
+    likely, _ = shared_graph(planned.causes.config)  # the times tell which of its edges hold
+    graph = planned.deps if not hidden or find_cycle(likely) else likely
     text, document, trace = timings_report(
-        log, {} if hidden else planned.deps,
+        log, with_logged_modules(graph, hidden, log),
         lambda: getattr(stacks_below(context.directory), "deps", {}), planned)
     if options["trace"]:
         refuse_output_path(context, options["trace"], (TRACE_START,))
@@ -37868,9 +38126,28 @@ def cmd_timings(context: Setting) -> int:
     return 0
 
 
+@cached_for_one_command
+def order_of_repository(top: str) -> StackOrder:
+    """Return the order of all stacks below a directory."""
+    return stack_order(Snapshot(top))
+
+
+def loops_through(unit: Unit) -> list[Diagnostic]:
+    """Return the loops between units that one unit is a part of."""
+    targets = [each.target for each in unit.needs() if isinstance(each.target, str)]
+    if not targets:
+        return []
+    is_alone = unit.top == unit.directory  # neither git nor a file above tells where the top is
+    order = order_of_repository(os.path.dirname(unit.top) if is_alone else unit.top)
+    name = order.snapshot.name(os.path.realpath(unit.directory))
+    members = [each for tangle in tangles(order.deps) if name in tangle for each in tangle]
+    cycle = cycle_error(order.files, within(order.deps, members), order.causes)
+    return cycle.diagnostics if cycle else []
+
+
 def asked_directories(context: Setting) -> Checked:
     """Return the stacks in the directories that the command line names."""
-    found = Checked([], [])
+    found = Checked([], [], [])
     units = []
     paths = [context.path(name) or "." for name in context.arguments or [""]]
     for path in paths:
@@ -37881,6 +38158,7 @@ def asked_directories(context: Setting) -> Checked:
         below = stacks_below(directory, context.variables)
         if not below:
             units.append(unit_here(context._replace(directory=directory)))
+            found.loops.extend(loops_through(units[-1]) if units[-1] else ())
             module = module_of_unit(directory, units[-1]) or directory
             found.stacks.append((module, partial(
                 configuration, context._replace(directory=module, unit=units[-1]), True)))
@@ -37904,16 +38182,18 @@ def asked_directories(context: Setting) -> Checked:
 def plan_failures(plan: RealPlan, loops: list[Diagnostic],
                   others: list[Finding]) -> Iterator[Finding]:
     """Report that the real tool could not finish a plan. The cause may be among the ``others``."""
-    for loop in loops:
-        edges = "\n".join(loop.detail.splitlines()[:loop.rows])
-        yield Finding("loop", "error", loop.address, "", Message(loop.summary, edges), loop.advice)
+    yield from map(loop_finding, loops)
     if plan.source.is_cut_off:
         yield Finding("failed-plan", "error", "", "", INCOMPLETE, "Pass its whole text.")
     if plan.source.has_errored:
         planned = {change.block for change in plan.changes}
         causes = [each for each in others
                   if each.rule == "unknown-until-apply" and each.address not in planned]
-        if plan.source.error and not causes:
+        if plan.source.loop:
+            yield Finding("failed-plan", "error", "", "", failure_text(plan.source),
+                          "Break the loop, and plan again." if loops else
+                          ASK_ABOUT_LOOP.format(" -plan=THIS_TEXT"))
+        elif plan.source.error and not causes:
             yield Finding("failed-plan", "error", "", "", failure_text(plan.source),
                           "Mend that error, and plan again.")
         elif causes:
@@ -38431,8 +38711,44 @@ def why_changed(context: Setting) -> Document:
     return {"because": chain, "sentence": sentence, "order": order_asked(asked[0], planned, config)}
 
 
+def in_stack_with_names(context: Setting) -> Setting:
+    """Above stacks, go to the one that has all the names of a question, unless they name stacks."""
+    def has_all(deps: Deps) -> bool:
+        with suppress(ConfigError):
+            return all(named_nodes(name, deps) for name in context.arguments)
+        return False
+    tree = Snapshot(context.directory, context.variables)
+    if not context.arguments or context.options["plan"] or not tree.is_above or (
+            has_all({tree.name(stack): set() for stack in tree.stacks})):
+        return context
+    words = [without_keys(name).rpartition(".")[2] for name in context.arguments]
+    graphs = {}
+    for stack in sorted(tree.stacks):
+        with suppress(ConfigError):
+            if any(word in each.own_text for each in tree.modules_in(tree.config_of(stack))
+                   for word in words):
+                graphs[tree.shown(stack)] = shared_graph(tree.load(stack))[0]
+    found = [place for place in graphs if has_all(graphs[place])]
+    if len(found) == 1:
+        context.view.note(f"This is about the stack {found[0]}.\n\n")
+        return context._replace(directory=found[0])
+    if found:
+        names = " ".join(map(shell_word, context.arguments))
+        raise ConfigError(f"{len(found)} stacks have {some(context.arguments)}", "\n".join([
+            "Choose one:", *(f"  minigraph {shell_word(f'-chdir={each}')} why {names}"
+                             for each in found)]))
+    homes = [[place for place in graphs if without_keys(name) in graphs[place]]
+             for name in context.arguments]
+    if all(homes):
+        raise ConfigError("No stack has both names", " ".join([
+            *(f"{name} is in {some(each)}." for name, each in zip(context.arguments, homes)),
+            "For the order between stacks, name those."]))
+    return context
+
+
 def cmd_why(context: Setting) -> int:
     """Show why one thing waits for another, or what causes the changes in a plan."""
+    context = in_stack_with_names(context)
     changed = {}
     if context.is_about_change and len(context.arguments) < 2:
         changed = why_changed(context)
@@ -38607,6 +38923,11 @@ def validation_of(asked: Checked, here: str) -> Validated:
 
 def cmd_validate(context: Setting) -> int:
     """Check syntax, names, blocks and loops, but not argument types or values."""
+    others = [name for name in context.arguments if os.path.isfile(context.path(name))
+              and is_data_file(f"/{name}") and not name.endswith(".hcl")]
+    if others and others == list(context.arguments):
+        raise MinigraphError(f"{others[0]} is no configuration file", "Name a directory. To ask about"
+                             f" an error or a log, run:\n  minigraph timings {shell_word(others[0])}")
     asked = asked_directories(context)
     verdict = validation_of(asked, "" if context.arguments else os.path.normpath(context.directory))
     if not context.options["json"]:

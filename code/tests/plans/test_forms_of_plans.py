@@ -260,9 +260,9 @@ class PlanFiles(Shown):
               x_y.c (destroy) waits for x_y.a (destroy): an object is destroyed after the objects
               that used it, and the state records that x_y.a needs x_y.c
               x_y.a (destroy) waits for x_y.a: with create_before_destroy the new object comes
-              first -> The real tool cannot apply this plan. Apply in two steps: first remove the
-              old dependency, or set create_before_destroy alike on all of these, without replacing
-              anything. Then make the rest of the change.""")
+              first -> The real tool cannot apply this plan. Apply in two steps: first add only
+            create_before_destroy to x_y.b, x_y.c in the old files. Then make this change, and keep
+            that setting in the blocks that stay.""")
 
     def test_a_plan_that_failed_says_so(self):
         self.save(block("x_y.a"), (20, 1))

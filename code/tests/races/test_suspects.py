@@ -112,7 +112,7 @@ class FromALog(Specs):
     def test_what_ran_at_that_moment_is_a_suspect_and_what_was_done_long_before_is_none(self):
         self.says(self.guessed(self.created("x_door.b", 1), self.created("x_slow.d", 50), "x_far.c: Creating...",
                                "x_app.a: Creating...", "x_far.c: Creation complete after 2s", "Error: no", "  with x_app.a,"),
-                  "x_far.c: It ran at the same time. -> depends_on = [x_far.c]")
+                  "x_far.c: It ran at the same time. ->")
 
     def test_what_has_just_ended_needs_another_clue(self):
         self.says(self.guessed(self.created("x_far.c", 1), self.created("x_door.b", 1), "x_app.a: Creating...", "Error: no"),

@@ -1,20 +1,27 @@
 """Compare the forecast of "minigraph diff" with real plans, on random edits of random stacks.
 
-Needs tofu on the PATH, and a way for it to install hashicorp/random. Exits with 1 unless every
-forecast has the addresses and actions of its plan, and is sure of them.
+Needs the real tool on the PATH, and a way for it to install hashicorp/random and hashicorp/tls. Exits
+with 1 unless every forecast has the addresses and actions of its plan, and is sure of them. The
+forecast, the text and the saved plan also have to agree in their steps, edges, loops and causes.
+After a loop, we follow the advice, and the real tool has to make a plan.
 """
 from __future__ import annotations
 
 import argparse
 import difflib
+import importlib
 import json
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from dataclasses import dataclass, replace
 from pathlib import Path
 from random import Random
+
+import routes
 
 EDITS_OF_A_STACK = 4
 # For each type: how its arguments are written, and the attributes that others may refer to.
@@ -22,9 +29,12 @@ TYPES = {
     "terraform_data": ({"input": "%s", "triggers_replace": "[%s]"}, ["id", "input", "output"]),
     "random_pet": ({"prefix": "%s", "keepers": "{ k = %s }"}, ["id", "prefix"]),
     "random_id": ({"prefix": "%s", "keepers": "{ k = %s }"}, ["hex", "keepers.k"]),
+    "tls_private_key": ({}, ["id"]),
     "module": ({"soft": "%s", "hard": "%s"}, ["id", "output"]),
 }
-FIXED = {"random_id": "byte_length = 8", "module": 'source = "./part"'}
+FIXED = {"random_id": "byte_length = 8", "tls_private_key": 'algorithm = "ED25519"', "module": 'source = "./part"'}
+# The first block of each stack is a terraform_data, on which this depends. No key uses the proxy.
+PROVIDER = 'provider "tls" {\n  proxy { from_env = %s.id == "" }\n}'
 MODULE = """variable "soft" {}
 variable "hard" {}
 resource "terraform_data" "inner" {
@@ -65,7 +75,7 @@ def draw_block(rng: Random, stack: dict[int, Block], number: int, kind: str = ""
     values = {name: (rng.choice("xyz"), *reference(0.5)) for name in TYPES[kind][0]}
     ignored = rng.choice(["all", *(f"[{name}]" for name in values)]) if rng.random() < 0.2 else "[]"
     other, attribute = reference(0.3)
-    return Block(kind, f"b{number}", rng.choice(KEYS), values, ignored,
+    return Block(kind, f"b{number}", rng.choice(KEYS), values, ignored if values else "[]",
                  (other, rng.choice(["", f".{attribute}"])), rng.random() < 0.2, rng.random() < 0.3)
 
 
@@ -74,8 +84,8 @@ def edited(rng: Random, old: dict[int, Block]) -> dict[int, Block]:
     stack = dict(old)
     for number in rng.sample(sorted(old), rng.randint(1, 3)):
         block, other = old[number], draw_block(rng, old, number, old[number].kind)
-        name = rng.choice([*block.values])
-        value = replace(block, values={**block.values, name: other.values[name]})
+        names = rng.sample(sorted(block.values), min(1, len(block.values)))
+        value = replace(block, values={**block.values, **{name: other.values[name] for name in names}})
         stack[number] = rng.choice([
             value, value, value,
             replace(block, name=f"renamed{number}"),
@@ -86,6 +96,11 @@ def edited(rng: Random, old: dict[int, Block]) -> dict[int, Block]:
         ])
         if rng.random() < 0.1:
             del stack[number]
+    used = [(number, other) for number, block in stack.items() for _, other, _ in block.values.values() if other in stack]
+    if used and rng.random() < 0.35:  # a block begins to create first, while one that it has used goes
+        number, other = rng.choice(used)
+        stack[number] = replace(stack[number], creates_first=True)
+        del stack[other]
     if rng.random() < 0.2:
         stack[len(old)] = draw_block(rng, old, len(old))
     return stack
@@ -121,69 +136,91 @@ def block_lines(block: Block, stack: dict[int, Block]) -> list[str]:
     return [f'{head} "{block.name}" {{', *(f"  {line}" for line in body), "}", *after]
 
 
-def write(stack: dict[int, Block], *directories: Path) -> list[str]:
-    """Write a stack into some directories, and return the lines of its main.tf."""
+def write(stack: dict[int, Block], directory: Path, inner_creates_first: bool = False) -> list[str]:
+    """Write a stack into a directory, and return the lines of its main.tf."""
     lines = [line for block in stack.values() for line in block_lines(block, stack)]
-    for directory in directories:
-        (directory / "part").mkdir(parents=True, exist_ok=True)
-        (directory / "part/main.tf").write_text(MODULE)
-        (directory / "main.tf").write_text("\n".join([*lines, ""]))
+    lines += [PROVIDER % stack[0].first_instance()] if 0 in stack else []
+    lifecycle = "  lifecycle { create_before_destroy = true }\n" * inner_creates_first
+    (directory / "part").mkdir(exist_ok=True)
+    (directory / "part/main.tf").write_text(MODULE.replace("var.hard\n", f"var.hard\n{lifecycle}"))
+    (directory / "main.tf").write_text("\n".join([*lines, ""]))
     return lines
 
 
-def run(directory: Path, *command: str, statuses: tuple[int, ...] = (0,)) -> str:
-    """Return the output of a command, or exit if it fails."""
-    done = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
-    if done.returncode not in statuses:
-        sys.exit(f"{' '.join(command)} failed:\n{done.stdout}{done.stderr}")
-    return done.stdout
+def actions_in(text: str) -> dict[str, str]:
+    """Map each object that the text of a real plan changes to its action."""
+    words = {"created": "create", "updated": "update", "destroyed": "delete", "replaced": "replace"}
+    return {address: words[word] for address, word in re.findall(rf"# (\S+) (?:will|must) be ({'|'.join(words)})", text)}
 
 
-def planned(directory: Path) -> dict[str, str]:
-    """Map each object that the real plan changes to its action.
+@dataclass
+class Bench:
+    """A repository in which the real tool and minigraph look at the same edits."""
 
-    With create_before_destroy, tofu may list all changes and then fail to order them.
-    """
-    run(directory, "tofu", "get")
-    output = run(directory, "tofu", "plan", "-json", statuses=(0, 1))
-    events = [json.loads(line) for line in output.splitlines()]
-    errors = [event["@message"] for event in events if event["@level"] == "error"]
-    if '"change_summary"' not in output or any("Error: Cycle" not in each for each in errors):
-        sys.exit("\n".join(["tofu plan failed:", *errors, (directory / "main.tf").read_text()]))
-    changes = [event["change"] for event in events if event["type"] == "planned_change"]
-    return {each["resource"]["addr"]: each["action"] for each in changes
-            if each["action"] not in ("move", "noop")}
+    top: Path
+    tool: str
+    command: routes.Command
 
+    def run(self, *words: str, may_fail: bool = False) -> str:
+        """Return the output of a command, or exit if it fails for anything but a loop that it may have."""
+        done = subprocess.run(words, cwd=self.top, capture_output=True, text=True, check=False)
+        if done.returncode and not (may_fail and "Error: Cycle" in done.stderr):
+            sys.exit(f"{' '.join(words)} failed:\n{done.stdout}{done.stderr}")
+        return done.stdout + done.stderr
 
-def forecast(directory: Path, program: Path) -> dict[str, str]:
-    """Map each object that the forecast changes to its action, such as "may replace"."""
-    answer = run(directory, sys.executable, str(program), "diff", "-json", "old", "new",
-                 statuses=(0, 2))
-    return {each["address"]: ("" if each["sure"] else "may ") + each["action"]
-            for each in json.loads(answer)["changes"]}
+    def real(self, *words: str) -> str:
+        """Run the real tool on the files as they are."""
+        if 'module "' in (self.top / "main.tf").read_text():
+            self.run(self.tool, "get")
+        return self.run(self.tool, *words, "-no-color", may_fail=words[0] == "plan")
 
+    def advice_helps(self, old: dict[int, Block], new: dict[int, Block]) -> bool:
+        """Follow the advice on a loop, and return whether the real tool can plan then."""
+        names = routes.blocks_to_create_first(self.command, self.top)
+        chosen = [number for number, block in old.items() if f"{block.kind}.{block.name}" in names]
+        state = (self.top / "terraform.tfstate").read_bytes()
+        for stack, words in ((old, ["apply", "-auto-approve"]), (new, ["plan"])):
+            write({number: replace(block, creates_first=True) if number in chosen else block for number, block in stack.items()},
+                  self.top, "terraform_data.inner" in names)
+            text = self.real(*words)
+        (self.top / "terraform.tfstate").write_bytes(state)
+        return "Error: Cycle" not in text
 
-def check_stack(seed: int, top: Path, program: Path) -> list[bool]:
-    """Apply one stack, and return for each of its edits whether forecast and plan are equal."""
-    rng, real, results = Random(seed), top / "real", []
-    stack: dict[int, Block] = {}
-    for number in range(rng.randint(5, 9)):
-        stack[number] = draw_block(rng, stack, number)
-    before = write(stack, top / "old", real)
-    (real / "terraform.tfstate").unlink(missing_ok=True)
-    run(real, "tofu", "get")
-    run(real, "tofu", "apply", "-auto-approve", "-no-color")
-    for edit in range(1, EDITS_OF_A_STACK + 1):
-        after = write(edited(rng, stack), top / "new", real)
-        plan, told = planned(real), forecast(top, program)
-        results.append(plan == told)
-        for address in sorted(dict(plan.items() ^ told.items())):
-            print(f"seed {seed}, edit {edit}: {address}: plan {plan.get(address, 'nothing')},"
-                  f" forecast {told.get(address, 'nothing')}")
-        if plan != told:
-            print(*difflib.unified_diff(before, after, "old", "new", n=len(before), lineterm=""),
-                  sep="\n", flush=True)
-    return results
+    def faults_of(self, old: dict[int, Block], new: dict[int, Block], totals: Counter[str]) -> list[str]:
+        """Plan one edit, and return where minigraph differs."""
+        (self.top / "plan.bin").unlink(missing_ok=True)
+        text = self.real("plan", "-out=plan.bin")
+        (self.top / "plan.txt").write_text(text)
+        has_cycle = "Error: Cycle" in text
+        totals.update(edits=1, cycles=has_cycle)
+        plan = actions_in(text)
+        told = {each["address"]: ("" if each["sure"] else "may ") + each["action"]
+                for each in routes.asked(self.command, self.top, "diff")["changes"]}
+        found = [f"action: {address}: plan {plan.get(address, 'nothing')}, forecast {told.get(address, 'nothing')}"
+                 for address in sorted(dict(plan.items() ^ told.items()))]
+        found += routes.differences(self.command, self.top, has_cycle, totals)
+        if has_cycle and not found and not self.advice_helps(old, new):
+            found.append("advice: the loop stays")
+        return found
+
+    def check_stack(self, seed: int, totals: Counter[str]) -> None:
+        """Apply one stack, and print the faults in each of its edits."""
+        rng = Random(seed)
+        stack: dict[int, Block] = {}
+        for number in range(rng.randint(5, 9)):
+            stack[number] = draw_block(rng, stack, number, "" if number else "terraform_data")
+        before = write(stack, self.top)
+        (self.top / "terraform.tfstate").unlink(missing_ok=True)
+        self.real("apply", "-auto-approve")
+        self.run("git", "add", "-A")
+        self.run("git", "-c", "user.name=t", "-c", "user.email=t@example.invalid", "commit", "-qm", "Apply")
+        for edit in range(1, EDITS_OF_A_STACK + 1):
+            new = edited(rng, stack)
+            after = write(new, self.top)
+            if faults := self.faults_of(stack, new, totals):
+                totals["faulty"] += 1
+                print(*(f"seed {seed}, edit {edit}: {each}" for each in faults),
+                      *difflib.unified_diff(before, after, "old", "new", n=len(before), lineterm=""), sep="\n", flush=True)
 
 
 def main() -> int:
@@ -193,21 +230,23 @@ def main() -> int:
     parser.add_argument("--count", type=int, default=5, help="how many stacks to draw")
     parser.add_argument("--program", type=Path, help="the minigraph to check, if not main.py",
                         default=Path(__file__).resolve().parents[2] / "main.py")
+    parser.add_argument("--tool", choices=("tofu", "terraform"), default="tofu")
     options = parser.parse_args()
-    if options.count < 1 or not shutil.which("tofu"):
-        parser.error("this needs a positive --count, and tofu on the PATH")
+    if options.count < 1 or not shutil.which(options.tool):
+        parser.error(f"this needs a positive --count, and {options.tool} on the PATH")
+    sys.path.insert(0, str(options.program.resolve().parent))
+    totals: Counter[str] = Counter()
     with tempfile.TemporaryDirectory() as name:
-        top = Path(name)
-        (top / "real").mkdir()
-        (top / "real/provider.tf").write_text('provider "random" {}\n')
-        run(top / "real", "tofu", "init", "-no-color")
-        for side in (top / "old", top / "new"):  # the lock file says that the tool is OpenTofu
-            side.mkdir()
-            shutil.copy(top / "real/.terraform.lock.hcl", side)
-        results = [result for seed in range(options.seed, options.seed + options.count)
-                   for result in check_stack(seed, top, options.program.resolve())]
-    print(f"{sum(results)} of {len(results)} forecasts equal the plan, in {options.count} stacks.")
-    return 0 if all(results) else 1
+        bench = Bench(Path(name), options.tool, importlib.import_module(options.program.stem).main)
+        (bench.top / ".gitignore").write_text(".terraform/\nterraform.tfstate*\nplan.*\n")
+        (bench.top / "main.tf").write_text('provider "random" {}\nprovider "tls" {}\n')
+        bench.run("git", "init", "-q")
+        bench.real("init")  # the lock file tells minigraph which tool it is
+        for seed in range(options.seed, options.seed + options.count):
+            bench.check_stack(seed, totals)
+    print(f"{totals['edits'] - totals['faulty']} of {totals['edits']} edits agree, and {totals['cycles']} end in a cycle."
+          f" In {totals['uncertain']}, the forecast says that its order is uncertain.")
+    return int(totals["faulty"] > 0)
 
 
 if __name__ == "__main__":

@@ -15,13 +15,27 @@ import tempfile
 from pathlib import Path
 from random import Random
 
-from random_edits import forecast, run
-
 EDITS_OF_A_STACK = 10
 REPETITIONS = {"": [""], "count = 1": ["[0]"], "count = 2": ["[0]", "[1]"], 'for_each = toset(["x"])': ['["x"]']}
 RESOURCES = ["terraform_data.a", "terraform_data.b", "terraform_data.c"]
 MODULES = ["module.m", "module.n", "module.o"]
 Stack = dict[str, dict[str, str]]  # the repetition of each block, by its module; the root is ""
+
+
+def run(directory: Path, *command: str, statuses: tuple[int, ...] = (0,)) -> str:
+    """Return the output of a command, or exit if it fails."""
+    done = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
+    if done.returncode not in statuses:
+        sys.exit(f"{' '.join(command)} failed:\n{done.stdout}{done.stderr}")
+    return done.stdout
+
+
+def forecast(directory: Path, program: Path) -> dict[str, str]:
+    """Map each object that the forecast changes to its action, such as "may replace"."""
+    answer = run(directory, sys.executable, str(program), "diff", "-json", "old", "new",
+                 statuses=(0, 2))
+    return {each["address"]: ("" if each["sure"] else "may ") + each["action"]
+            for each in json.loads(answer)["changes"]}
 
 
 def draw_blocks(rng: Random, names: list[str], model: dict[str, str]) -> dict[str, str]:
