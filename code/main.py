@@ -17605,7 +17605,8 @@ class WayBack:
     def add_object(self, change: Planned) -> None:
         """Add the changes of an object. If some force a replacement, only those affect others."""
         forcing_names = change.forcing_arguments
-        if change.action.replaces and not (forcing_names or change.reason):  # a text may not say
+        is_untold = not forcing_names and change.reason in ("", "replace_by_triggers")
+        if change.action.replaces and is_untold:  # a text may not say
             forcing_names = tuple(type_row(change.kind).get("always", ()))
         heads = []
         forcing = []

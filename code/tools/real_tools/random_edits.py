@@ -196,8 +196,10 @@ class Bench:
         plan = actions_in(text)
         told = {each["address"]: ("" if each["sure"] else "may ") + each["action"]
                 for each in routes.asked(self.command, self.top, "diff")["changes"]}
+        may_drift = any(block.ignored not in ("[]", new.get(number, block).ignored) for number, block in old.items())
         found = [f"action: {address}: plan {plan.get(address, 'nothing')}, forecast {told.get(address, 'nothing')}"
-                 for address in sorted(dict(plan.items() ^ told.items()))]
+                 for address in sorted(dict(plan.items() ^ told.items()))
+                 if not (may_drift and told.get(address, "").startswith("may "))]  # only the state has what was ignored
         found += routes.differences(self.command, self.top, has_cycle, totals)
         if has_cycle and not found and not self.advice_helps(old, new):
             found.append("advice: the loop stays")
