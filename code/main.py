@@ -21081,6 +21081,8 @@ def head_of_part(part: Value) -> tuple[str, Any]:
 
 def form_of_part(part: Value) -> Any:
     """Return something hashable that two parts share if they differ only in their layout."""
+    if isinstance(part, COLLECTIONS):
+        return json.dumps(part, sort_keys=True, default=value_symbol)
     inner = inner_parts(part)
     return head_of_part(part), frozenset(zip(inner, map(form_of_part, inner.values())))
 
@@ -21115,6 +21117,8 @@ def edited_parts(part: Value, other: Value, path: Path,
     2. A row, an element or an argument that only one side has is left out.
     3. In all else that is written anew, each literal and each reference is an edit.
     """
+    if isinstance(part, COLLECTIONS) and form_of_part(part) == form_of_part(other):
+        return
     (kind, own), (other_kind, theirs) = head_of_part(part), head_of_part(other)
     if (kind, own) != (other_kind, theirs):
         if not kind == other_kind == "literal":
