@@ -8872,13 +8872,12 @@ def matching(name: str, deps: Deps) -> set[str]:
 
 
 # --- pictures for browsers ------------------------------------------------------------
-# {"a": {"b"}}  ->  <svg> with b in the first column, a in the second, an arrow from a to b
+# {"a": {"b"}}  ->  Drawn(...), with its modules folded if it is large
 
-ROW, LANE, GAP, GUTTER = 22, 8, 8, 70  # in pixels: box height, lane height, row gap, column gap
 LETTER = 7.3  # width of a letter in the font below
 PICTURE_STYLE = """
 svg { background: #fff; font: 12px ui-monospace, Menlo, Consolas, monospace }
-svg a { display: none; cursor: zoom-in } svg a rect { fill: transparent; stroke: none }
+.join { stroke-width: 5 } svg a { display: none; cursor: zoom-in } svg a rect { fill: transparent; stroke: none }
 rect { fill: #f4f6fa; stroke: #6b7a90 } text { fill: #1b2430 } path { fill: none; stroke: #8a97a8 }
 .frame { fill: #8a97a81a; stroke: #8a97a8; stroke-dasharray: none } .title { fill: #5a6778 }
 .explicit { stroke-dasharray: 5 3 } .loop { stroke: #d22; stroke-width: 2 }
@@ -8893,6 +8892,9 @@ path { stroke: #7d8da3 } .title { fill: #a3b0c2 }
 .create rect, .pass rect { fill: #1d4a2a } .update rect, .risk rect { fill: #574813 }
 .destroy rect, .fail rect { fill: #5c2323 }
 .replace rect { fill: #47295f } }
+.above { font-size: 11px } .wave { font-size: 10px; text-anchor: end } .above, .wave { opacity: .75 }
+.lost rect { fill: #b3151b } .lost text { fill: #fff; opacity: 1 }
+.crowded [data-link]:not(.critical, .needs, .users) { stroke-opacity: .35 }
 """
 
 # A picture larger than the window is shrunk to fit; a click shows it at full size.
@@ -8925,9 +8927,13 @@ class Drawn(NamedTuple):
     rules: dict[str, Deps] = {}  # the edges that each rule of a plan has made
     written: tuple[Config, Deps, Causes] | None = None  # the files, with their graph
     verdicts: dict[str, str] = {}  # for each stack of a change: "fail", "risk", "pass" or "reader"
+    lost: AbstractSet[str] = frozenset()  # the steps that lose something for good
+    waves: Mapping[str, int] = {}  # the wave of each node in the whole graph
 
     def color_of(self, node: str) -> str:
         """Return the class that gives a box its color."""
+        if node in self.lost:
+            return "lost"
         return self.actions.get(node) or self.verdicts.get(node, "node")
 
 
@@ -8974,7 +8980,10 @@ def folded(drawn: Drawn, focus: Sequence[set[str]] = ()) -> Drawn:
                 result[box[node]].add(box[need])
                 weights[box[node], box[need]] += 1
     sizes = Counter(name for node, name in box.items() if name != node)
+    if drawn.actions and find_cycle(result):  # some step would stand above one that it waits for
+        return drawn
     return drawn._replace(deps=result, sizes=sizes, weights=weights,
+                          lost={box.get(node, node) for node in drawn.lost},
                           critical=[box.get(node, node) for node in drawn.critical])
 
 
@@ -8998,22 +9007,9 @@ def legend_of(drawn: Drawn) -> str:
     signs = {"arrow: needs": True, "orange: critical path": drawn.critical, "red: loop": drawn.red,
              "dashed: depends_on": drawn.explicit, "dotted: likely": drawn.likely,
              "(x3): instances": marks - {" (?)"}, "(?): may not exist": " (?)" in marks,
-             "(7): folded blocks": drawn.sizes}
+             "(7): folded blocks": drawn.sizes, "dark red: lost for good": drawn.lost,
+             "corner: wave": drawn.waves}
     return ", ".join(text for text, is_used in signs.items() if is_used)
-
-
-def packed_columns(deps: Deps) -> dict[str, int]:
-    """Return ``columns_of``, but with the unconnected nodes of each module spread over columns."""
-    column = columns_of(deps)
-    users = invert(deps)
-    alone = sorted((node for node in column if not deps.get(node) and not users[node]),
-                   key=sort_key)
-    width = max(max(column.values(), default=0) + 1, math.isqrt(len(alone) // 4))
-    for _, nodes in frames(alone):
-        group = list(nodes)
-        across = min(width, 1 + (len(group) - 1) // 3)
-        column.update((node, number % across) for number, node in enumerate(group))
-    return column
 
 
 def columns_of(deps: Deps) -> dict[str, int]:
@@ -9032,158 +9028,9 @@ def label_of(drawn: Drawn, node: str) -> str:
     return f"{name} ({drawn.sizes[node]})" if node in drawn.sizes else name
 
 
-def box_width(drawn: Drawn, node: str) -> float:
-    """Return how wide the box of a node is."""
-    return len(label_of(drawn, node)) * LETTER + 16
-
-
-class Picture:
-    """The layout of a graph: each wave gets a column, and each module gets a band of rows.
-
-    Long edges run through lanes: thin rows between the boxes. Edges from the same box on the left
-    share their lanes. ``middle`` holds the y coordinate of the center of each box and lane.
-    """
-
-    def __init__(self, drawn: Drawn) -> None:
-        self.drawn = drawn
-        self.column = packed_columns(drawn.deps)
-        self.links: dict[Edge, None] = {}  # edges as (left node, right node), ignoring direction
-        last = dict(self.column)  # the rightmost column in which each node needs a box or lane
-        for node, found in sorted(drawn.deps.items()):
-            for need in sorted(found - {node}):
-                left, right = sorted((node, need), key=self.column.__getitem__)
-                self.links[left, right] = None
-                last[left] = max(last[left], self.column[right] - 1)
-        self.critical = set(drawn.critical)
-        self.alone = self.column.keys() - {node for link in self.links for node in link}
-        # bands[module][column] lists the nodes that have a box or lane in that column.
-        self.bands: dict[str, dict[int, list[str]]] = {}
-        for node in sorted(self.column, key=sort_key):
-            band = self.bands.setdefault(module_of(node)[0], {})
-            for column in range(self.column[node], last[node] + 1):
-                band.setdefault(column, []).append(node)
-        self.widths = [0.0] * (max(self.column.values(), default=0) + 1)
-        for node, column in self.column.items():
-            self.widths[column] = max(self.widths[column], box_width(drawn, node))
-        self.left = [20.0]
-        for width in self.widths:
-            self.left.append(self.left[-1] + width + GUTTER)
-        self.middle: dict[tuple[str, int], float] = {}
-        self.frames: list[tuple[str, float, float]] = []
-        self.captions: list[float] = []  # the top of each grid of boxes without edges
-        for _ in range(4):  # each pass improves the positions that the previous pass chose
-            self.height = self.place_rows()
-
-    def place_rows(self) -> float:
-        """Sort and stack each column by ``wanted_height``. Return the height of the picture."""
-        wanted = {place: self.wanted_height(*place) for place in self.middle}
-        self.frames = []
-        self.captions = []
-        top = 20.0
-        for module in sorted(self.bands, key=lambda path: path.split(".")):
-            top += ROW if module else 0
-            bottom = top
-            for is_alone in (False, True):  # the unconnected boxes form a grid below the others
-                # A grid needs a caption, or its columns would be taken for waves.
-                later = [nodes for column, nodes in self.bands[module].items() if column]
-                if is_alone and any(not self.alone.isdisjoint(nodes) for nodes in later):
-                    self.captions.append(bottom)
-                    bottom += ROW
-                start = bottom
-                for column, nodes in self.bands[module].items():
-                    nodes.sort(key=lambda node: wanted.get((node, column), 0.0))
-                    height = start
-                    for node in [node for node in nodes if (node in self.alone) == is_alone]:
-                        size = ROW if column == self.column[node] else LANE
-                        self.middle[node, column] = height + size / 2
-                        height += size + GAP
-                    bottom = max(bottom, height)
-            if module:
-                self.frames += [(module, top, bottom)]
-            top = bottom + GAP
-        return top
-
-    def wanted_height(self, node: str, column: int) -> float:
-        """Return the ideal y coordinate of a box or lane: level with its neighbors on the left."""
-        if column > self.column[node]:
-            return self.middle[node, column - 1]
-        needs = [self.middle[need, column - 1] for need in self.drawn.deps.get(node, ())
-                 if (need, column - 1) in self.middle]
-        return sum(needs) / len(needs) if needs else self.middle[node, column]
-
-    def curve(self, node: str, column: int, other: str) -> str:
-        """Return the line from a box or lane in one column to a box or lane in the next column."""
-        edge = round(self.left[column] + self.widths[column])
-        end = round(self.left[column + 1])
-        start = edge
-        if column == self.column[node]:
-            start = round(self.left[column] + box_width(self.drawn, node))
-        before = round(self.middle[node, column])
-        after = round(self.middle[other, column + 1])
-        bend = (edge + end) // 2
-        return f"M{start} {before} H{edge} C{bend} {before} {bend} {after} {end} {after}"
-
-
-def render_svg(drawn: Drawn) -> str:
-    """Return the graph as a picture in light and in dark mode."""
-    picture = Picture(drawn)
-    legend = legend_of(drawn)
-    critical = set(zip(drawn.critical, drawn.critical[1:]))
-    width = round(max(picture.left[-1], len(legend) * LETTER + 40))
-    height = round(picture.height) + ROW
-    lines = [f'<svg xmlns="http://www.w3.org/2000/svg" id="whole" width="{width}"'
-             f' height="{height}" viewBox="0 0 {width} {height}">',
-             f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
-             ARROW_HEAD.format(12 if drawn.weights else 7), *frames_drawn(picture)]
-    loads: dict[tuple[str, int], int] = Counter()  # lane -> total weight of the edges in it
-    passed: dict[tuple[str, int], set[str]] = {}  # lane -> CSS classes of the edges in it
-    for left, right in picture.links:
-        mark = link_mark(drawn, left, right)
-        last = picture.column[right] - 1
-        if {(left, right), (right, left)} & critical:
-            mark += " critical"
-        weight = drawn.weights.get((left, right), 0) + drawn.weights.get((right, left), 0)
-        for column in range(picture.column[left], last):
-            loads[left, column] += weight
-            passed.setdefault((left, column), set()).add(mark)
-        ends = ' marker-end="url(#need)"' if right in drawn.deps.get(left, ()) else ""
-        if left in drawn.deps.get(right, ()) and picture.column[left] == last:
-            ends += ' marker-start="url(#need)"'
-        ends += thickness(weight)
-        lines.append(f'<path class="{mark}" d="{picture.curve(left, last, right)}"{ends}/>')
-    for (node, column), marks in passed.items():
-        mark = "loop" if "loop" in marks else max(sorted(marks),
-                                                  key=lambda each: "critical" in each)
-        ends = ' marker-start="url(#need)"' if column == picture.column[node] else ""
-        line = f"{picture.curve(node, column, node)} h{picture.widths[column + 1]:.0f}"
-        lines.append(f'<path class="{mark}" d="{line}"{ends}{thickness(loads[node, column])}/>')
-    lines += [box_drawn(picture, node) for node in picture.column]
-    caption = "without edges, so all start at once:"
-    lines += [f'<text class="title" x="20" y="{round(top) + 14}">{caption}</text>'
-              for top in picture.captions]
-    lines.append(f'<text class="title" x="20" y="{height - 12}">{legend}</text>')
-    cover = f'<title>Click to enlarge</title><rect width="{width}" height="{height}"/>'
-    return "\n".join([*lines, f'<a href="#whole">{cover}</a>', "</svg>", ""])
-
-
 def thickness(edges: int) -> str:
     """Return the SVG attribute for the width of a line. More merged edges make it thicker."""
     return f' style="stroke-width: {min(5, edges.bit_length())}"' if edges > 1 else ""
-
-
-def box_drawn(picture: Picture, node: str) -> str:
-    """Return the box of a node, with its whole address as a tooltip."""
-    from html import escape
-    label = label_of(picture.drawn, node)
-    column = picture.column[node]
-    left = round(picture.left[column])
-    top = round(picture.middle[node, column] - ROW / 2)
-    width = round(box_width(picture.drawn, node))
-    mark = ' class="critical"' if node in picture.critical else ""
-    return (
-        f'<g class="{picture.drawn.color_of(node)}"><title>{escape(node)}</title>'
-        f'<rect x="{left}" y="{top}" width="{width}" height="{ROW}" rx="3"{mark}/>'
-        f'<text x="{left + 8}" y="{top + 15}">{escape(label)}</text></g>')
 
 
 def link_mark(drawn: Drawn, left: str, right: str) -> str:
@@ -9194,22 +9041,6 @@ def link_mark(drawn: Drawn, left: str, right: str) -> str:
     if edge in drawn.likely:
         return "likely"
     return "explicit" if edge in drawn.explicit else "plain"
-
-
-def frames_drawn(picture: Picture) -> Iterator[str]:
-    """Yield an SVG frame around each module, including its nested modules."""
-    from html import escape
-    for module, top, _ in picture.frames:
-        inside = [frame for frame in picture.frames if f"{frame[0]}.".startswith(f"{module}.")]
-        columns = [column for name, _, _ in inside for column in picture.bands[name]]
-        margin = 14 - 3 * module.count("module.")
-        left = round(picture.left[min(columns)] - margin)
-        right = round(picture.left[max(columns)] + picture.widths[max(columns)] + margin)
-        bottom = round(max(frame[2] for frame in inside))
-        above = round(top) - ROW + 2
-        yield (f'<rect class="frame" x="{left}" y="{above}" width="{right - left}"'
-               f' height="{bottom - above - 2}"/>'
-               f'<text class="title" x="{left + 6}" y="{above + 14}">{escape(module)}</text>')
 
 
 def mermaid_label(text: str) -> str:
@@ -23765,7 +23596,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   a change:      revisions_of, Revisions, listed_runs, observed_runs, comparison_of, Comparison,
 #                  own_stack, ComparedStack, order_change, OrderChange, Told, new_findings,
 #                  new_errors, new_problems_between
-#   its ledger:    FileAccount, Account, inputs_used, progress, is_data_file
+#   its ledger:    FileAccount, Account, inputs_used, progress, is_data_file, environments_text
 
 
 # --- Terragrunt units -----------------------------------------------------------------
@@ -29622,9 +29453,18 @@ class UsedEnvironment(NamedTuple):
     short_name: str
 
 
+PRODUCTION = lazy_pattern(r"(?i)(?<![a-z])(?<!pre[-_])(?<!non[-_])(prod(uction)?|prd|live)(?![a-z])")
+
+
+def environments_text(names: Iterable[str]) -> str:
+    """Return some environments in a few words. If not all fit, production comes first."""
+    found = [*filter(None, names)]
+    return some(sorted(found, key=lambda name: len(found) > 3 and not PRODUCTION.search(name)), 3)
+
+
 def inputs_text(stack: str, environments: Sequence[str]) -> str:
     """Return words such as " in live/shop (prod)", or "" for the only stack."""
-    names = some([*filter(None, environments)], 3)
+    names = environments_text(environments)
     if stack == ".":
         return names and f" in {names}"
     return f" in {stack}" + (names and f" ({names})")
@@ -30160,7 +30000,11 @@ class ComparedStack:
         """Return a finding that says where it holds."""
         is_in_module = self.directory != self.snapshot.shown(self.pair.stack)
         short = [self.short_names[name] for name in dict.fromkeys(names)]
-        where = inputs_text(self.name if is_in_module else ".", short)
+        known = {self.short_names[each.name]
+                 for each in [*self.listed.every, *self.environments.values()]
+                 if each.name and each.sureness < Sureness.POSSIBLE}
+        told = [f"all {len(short)} environments"] if len(short) > 3 and known <= {*short} else short
+        where = inputs_text(self.name if is_in_module else ".", told)
         return finding._replace(message=finding.parts.happening(where, short))
 
     @cached_property
@@ -34103,10 +33947,15 @@ class Verdict(NamedTuple):
         return "risk" if self.risks else "pass"
 
     @property
+    def lacks_only_modules(self) -> bool:
+        """Whether -get would settle each risk."""
+        return bool(self.risks) and all(each.fix is Remedy.GET for each in self.risks)
+
+    @property
     def stakes_text(self) -> str:
         """The end of a sentence that names what is at risk."""
         blocks = [*dict.fromkeys(block for each in self.risks for block in each.stakes or ())]
-        if blocks:
+        if blocks and not self.lacks_only_modules:
             return f": {some(blocks, 3)}"
         places = [*dict.fromkeys(place_of_part(each) for each in self.risks)]
         return f", because minigraph cannot check {some(places, 3)}"
@@ -34118,6 +33967,8 @@ class Verdict(NamedTuple):
             return f"This change loses {listed_losses(self.losses)}"
         if self.findings:
             return "This change fails the check"
+        if self.lacks_only_modules:
+            return "This change needs -get"
         blocks = (block for each in self.risks for block in each.stakes or ())
         names = {loss_kind(read_address(block).kind).name for block in blocks} or {"data"}
         return f"This change may lose {listed_losses(names)}" if self.risks else "This change passes"
@@ -35065,7 +34916,7 @@ def pictures_markdown(answer: ReviewAnswer, rows: Iterable[EnvironmentRow]) -> I
 
 
 def table_markdown(rows: Sequence[EnvironmentRow]) -> tuple[str, list[str]]:
-    """Return the head and the lines of a table, the worst first. Many equal rows share a line."""
+    """Return the head and the lines of a table, the worst first. Equal rows share a line."""
     has_stacks = any(row.stack != "." for row in rows)
     has_environments = any(row.environment for row in rows)
     # Long paths would push the last column out of sight, so their common folder is said once.
@@ -35077,8 +34928,11 @@ def table_markdown(rows: Sequence[EnvironmentRow]) -> tuple[str, list[str]]:
         f"|{'---|' * len(titles)}--:|--:|--:|---|\n")
     ordered = sorted(rows, key=lambda row: ([*VERDICT_SIGNS].index(row.verdict.word),
                                             not row.verdict.losses, row.numbers[-1] == "0"))
-    groups = grouped(ordered, lambda row: (
-        row.environment, row.numbers, row.stakes, row.stack if len(rows) <= MOST_ROWS else ""))
+    alike = grouped(ordered, lambda row: (row.stack, row.numbers, row.stakes)).values()
+    joined = [own[0]._replace(environment=environments_text(row.environment for row in own)
+                              + ", each" * (len(own) > 1)) for own in alike]
+    groups = grouped(joined, lambda row: (
+        row.environment, row.numbers, row.stakes, row.stack if len(joined) <= MOST_ROWS else ""))
     lines = []
     for first, *others in groups.values():
         stack = "this stack" if first.stack == "." else code_span(
@@ -35204,8 +35058,9 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
 # --- a picture that fits a screen -----------------------------------------------------
 # {"aws_subnet.a": {"aws_vpc.b"}}  ->  <svg> with the box "vpc / b" above the box "subnet / a"
 #
-# The plain picture gives each wave a column, and so grows beyond any screen. This one is made for
-# a page: waves run from top to bottom and wrap like words, and modules are packed side by side.
+# The SVG and the page have this one layout. In a frame, waves run from top to bottom and wrap like
+# words. The modules of a stack are frames side by side. All steps of a change share one frame, so
+# that what runs later always stands lower.
 
 SCREEN_WIDTH, SCREEN_HEIGHT = 1080, 790  # what a laptop leaves for the picture, in pixels
 BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
@@ -35242,8 +35097,8 @@ def block_labels(drawn: Drawn) -> tuple[dict[str, Label], list[str]]:
     parts = {}
     for node in drawn.deps:
         module, rest = module_of(node.removesuffix(" (destroy)"))
-        kind, _, name = rest.partition(".")
-        if not drawn.actions or node in drawn.actions:
+        kind, _, name = rest.partition(".") if "." in rest else ("", "", rest)
+        if not drawn.actions or node in drawn.actions or node in drawn.sizes:
             parts[node] = Label(module, kind, name)
     providers = Counter(each.above.partition("_")[0] + "_" for each in parts.values())
     provider, number = max(sorted(providers.items()), key=lambda each: each[1], default=("", 0))
@@ -35256,7 +35111,11 @@ def block_labels(drawn: Drawn) -> tuple[dict[str, Label], list[str]]:
         sign = "" if node in drawn.sizes else STEP_SIGNS.get(drawn.actions.get(node, ""), "")
         mark = f" ({drawn.sizes[node]})" if node in drawn.sizes else drawn.marks.get(node, "")
         name = name.removesuffix(key)[len(start):] or name
-        found[node] = Label(module, sign + kind.removeprefix(provider), name + mark)
+        kind = kind.removeprefix(provider)
+        if drawn.actions and module:
+            calls = [each.removeprefix("module.") for each in modules_around(node)]
+            module, kind = "", " / ".join([*calls, kind])
+        found[node] = Label(module, sign + kind, name + mark)
     notes = [f"{provider} is left out of the types."] if provider else []
     notes += [f"All have the key {shortened(key, 60)}."] if key else []
     return found, notes + ([f"All names begin with {start}"] if start else [])
@@ -35282,7 +35141,7 @@ class Frame:
     """The boxes of one module in rows, from the top left corner of its frame."""
 
     def __init__(self, waves: list[list[str]], deps: Deps, widths: Mapping[str, int],
-                 most: int, air: float) -> None:
+                 most: int, air: float, may_break: bool = True) -> None:
         self.widths = widths
         rows = [(row, round(air * (BOX_GAP if number else WAVE_GAP))) for wave in waves
                 for number, row in enumerate(self.wrapped(wave, most))]
@@ -35290,7 +35149,7 @@ class Frame:
         # A long and narrow chain goes on in a second strip, like the text of a newspaper.
         fitting = SCREEN_HEIGHT // (BOX_HEIGHT + WAVE_GAP) - 1
         strips = max(1, min(math.ceil(len(rows) / fitting), most // (self.strip_width + WAVE_GAP)))
-        each = math.ceil(len(rows) / strips)
+        each = math.ceil(len(rows) / strips) if may_break else len(rows)
         self.places: dict[str, tuple[int, int]] = {}
         self.rows: list[list[str]] = []
         self.row_of: dict[str, int] = {}
@@ -35358,11 +35217,11 @@ class Sheet:
     """The frames of a picture, each as high up as there is room for it."""
 
     def __init__(self, waves: Mapping[str, list[list[str]]], deps: Deps, labels: dict[str, Label],
-                 most: int, frame_most: int, air: float = 1) -> None:
+                 most: int, frame_most: int, may_break: bool, air: float = 1) -> None:
         self.labels = labels
-        self.size = most, frame_most
+        self.size = most, frame_most, may_break
         widths = {node: label.width for node, label in labels.items()}
-        self.frames = {name: Frame(own, deps, widths, frame_most, air)
+        self.frames = {name: Frame(own, deps, widths, frame_most, air, may_break)
                        for name, own in waves.items()}
         self.corners: dict[str, tuple[int, int]] = {}  # the top left corner of the first row
         filled = [BOX_HEIGHT] * (most // BOX_GAP + 4)  # how far down each slice of it is taken
@@ -35412,21 +35271,25 @@ class Sheet:
 
 
 def waves_by_frame(deps: Deps, labels: Mapping[str, Label]) -> dict[str, list[list[str]]]:
-    """Return the boxes of each frame in waves. Those without any edge come last."""
+    """Return the boxes of each frame in waves. In the first, those without any edge lead."""
     column = columns_of(deps)
     users = invert(deps)
     # This order keeps together what one box needs.
     order = left_behind({node: sorted(deps[node], key=sort_key, reverse=True)
                          for node in sorted(deps, key=lambda node: (-column[node], sort_key(node)),
                                             reverse=True)})
-    row = {node: column[node] if deps[node] or users[node] else len(deps) for node in deps}
-    by_frame = grouped(sorted(order, key=row.__getitem__), lambda node: labels[node].frame)
+    row: dict[str, tuple[int, int]] = {}  # a node that only joins edges lies between two waves
+    for node in sorted(deps, key=column.__getitem__):
+        wave, joins = max((row[need] for need in deps[node] if need in row), default=(0, 0))
+        row[node] = (wave + 1, 0) if labels[node].name else (wave, joins + 1)
+    order = sorted(order, key=lambda node: (row[node], bool(deps[node] or users[node])))
+    by_frame = grouped(order, lambda node: labels[node].frame)
     return {name: [*grouped(by_frame[name], row.__getitem__).values()] for name in sorted(
         by_frame, key=lambda name: (min(map(column.__getitem__, by_frame[name])), name))}
 
 
-def best_sheet(deps: Deps, labels: dict[str, Label]) -> Sheet:
-    """Return the layout that can be read best."""
+def best_sheet(deps: Deps, labels: dict[str, Label], may_break: bool = True) -> Sheet:
+    """Return the layout that can be read best. A chain ``may_break`` and go on at the top."""
     waves = waves_by_frame(deps, labels)
     widest = round(SCREEN_WIDTH / LEAST_SCALE) - 4 * FRAME_MARGIN
     sizes = [(most, most // parts - 3 * FRAME_MARGIN * (parts > 1))
@@ -35435,18 +35298,22 @@ def best_sheet(deps: Deps, labels: dict[str, Label]) -> Sheet:
     def best_with(letters: int) -> Sheet:
         cut = {node: Label(frame, shortened(above, letters), shortened(name, letters))
                for node, (frame, above, name) in labels.items()}
-        return max((Sheet(waves, deps, cut, *size)
+        return max((Sheet(waves, deps, cut, *size, may_break)
                     for size in (sizes if len(deps) <= MOST_TRIED else [(widest, widest)])),
                    key=lambda sheet: sheet.scale)
     # 1. Long names are cut only as far as it takes to fit. What cannot fit keeps more of them.
     tried = (best_with(letters) for letters in (40, 30, 22) if len(deps) <= MOST_TRIED)
     best = next((each for each in tried if each.scale >= LEAST_SCALE - 0.05), None) or best_with(30)
-    # 2. Room that is left goes between the rows, where the edges run.
+    # 2. A long chain in one piece moves closer together.
+    if not may_break and best.height * LEAST_SCALE > SCREEN_HEIGHT:
+        closer = (Sheet(waves, deps, best.labels, *best.size, air) for air in (0.7, 0.4))
+        return next((each for each in closer if each.scale >= LEAST_SCALE - 0.05), best)
+    # 3. Room that is left goes between the rows, where the edges run.
     wider = (Sheet(waves, deps, best.labels, *best.size, air) for air in (2.5, 2, 1.5))
     return next((each for each in wider if each.scale >= best.scale), best)
 
 
-def page_box(drawn: Drawn, sheet: Sheet, node: str, name: str, wave: int | None) -> str:
+def page_box(drawn: Drawn, sheet: Sheet, node: str, name: str) -> str:
     """Return the box of a node. ``name`` is what the script of the page calls it."""
     from html import escape
     label = sheet.labels[node]
@@ -35460,20 +35327,22 @@ def page_box(drawn: Drawn, sheet: Sheet, node: str, name: str, wave: int | None)
             f'<rect x="{left}" y="{top}" width="{label.width}" height="{BOX_HEIGHT}" rx="4"{mark}/>'
             f'<text class="above" x="{left + 8}" y="{top + 14}">{escape(label.above)}</text>'
             f'<text x="{left + 8}" y="{top + 29}">{escape(label.name)}</text>'
-            f'<text class="wave" x="{right}" y="{top + 13}">{wave or ""}</text></g>')
+            f'<text class="wave" x="{right}" y="{top + 13}">{drawn.waves.get(node, "")}</text></g>')
 
 
-def page_picture(drawn: Drawn, prefix: str, waves: Mapping[str, int]) -> str:
-    """Return a graph as a picture for a page, in which each name begins with ``prefix``."""
+def render_svg(drawn: Drawn, prefix: str | None = None) -> str:
+    """Return a graph as a picture: a file of its own, or with a ``prefix`` for its names in a page."""
     from html import escape
     labels, notes = stack_labels(drawn) if drawn.noun == "stack" else block_labels(drawn)
     deps = {node: drawn.deps[node] - {node} for node in sorted(drawn.deps, key=sort_key)}
-    sheet = best_sheet(deps, labels)
+    sheet = best_sheet(deps, labels, may_break=not drawn.actions)
     caption = " ".join(notes)
-    width = max(sheet.width, round(len(caption) * LETTER) + 4 * FRAME_MARGIN)
-    crowded = ' class="crowded"' if len(deps) > MOST_BOXES else ""
-    lines = [f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{sheet.height}"'
-             f'{crowded} viewBox="0 0 {width} {sheet.height}">', ARROW_HEAD.format(8),
+    legend = legend_of(drawn) if prefix is None else ""
+    width = max(sheet.width, round(max(len(caption), len(legend)) * LETTER) + 4 * FRAME_MARGIN)
+    height = sheet.height + WAVE_GAP * bool(legend)
+    marks = ' class="crowded"' * (len(deps) > MOST_BOXES) + ' id="whole"' * bool(legend)
+    lines = [f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}"'
+             f'{marks} viewBox="0 0 {width} {height}">', ARROW_HEAD.format(8),
              f'<text class="title" x="{FRAME_MARGIN}" y="20">{escape(caption)}</text>']
     for name, frame in sheet.frames.items():
         left, top = sheet.corners[name]
@@ -35489,8 +35358,14 @@ def page_picture(drawn: Drawn, prefix: str, waves: Mapping[str, int]) -> str:
         for need in sorted(found):
             mark = link_mark(drawn, need, node) + (" critical" if (node, need) in critical else "")
             lines.append(f'<path class="{mark}" d="{sheet.curve(node, need)}"'
+                         f'{thickness(drawn.weights.get((node, need), 0))}'
                          f' marker-end="url(#need)" data-link="{number[node]} {number[need]}"/>')
-    lines += [page_box(drawn, sheet, node, prefix + node, waves.get(node)) for node in deps]
+    lines += [page_box(drawn, sheet, node, (prefix or "") + node) for node in deps]
+    if legend:
+        lines += [f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",
+                  f'<text class="title" x="{FRAME_MARGIN}" y="{height - 12}">{legend}</text>',
+                  '<a href="#whole"><title>Click to enlarge</title>'
+                  f'<rect width="{width}" height="{height}"/></a>']
     return text_of([*lines, "</svg>"])
 
 
@@ -35517,10 +35392,8 @@ nav, form { border-bottom-width: 1px } form, aside { border-left-width: 1px }
 aside { overflow: auto } input { width: 100%; box-sizing: border-box; font: inherit }
 main { overflow: clip; cursor: grab; touch-action: none; user-select: none; min-width: 0 }
 svg { transform-origin: 0 0 } g { cursor: pointer } .folded text { font-weight: bold }
-.above { font-size: 11px } .wave { font-size: 10px; text-anchor: end }
-svg .wave, svg .above { fill: var(--faint); font-weight: normal }
-.crowded [data-link]:not(.critical, .needs, .users) { stroke-opacity: .35 }
-.dim { opacity: .18 } .join { stroke-width: 5 } g.hit rect { stroke: #d6249f; stroke-width: 4 }
+svg .wave, svg .above { font-weight: normal }
+.dim { opacity: .18 } g.hit rect { stroke: #d6249f; stroke-width: 4 }
 g.needs rect, path.needs { stroke: var(--needs); stroke-width: 2 }
 g.users rect, path.users { stroke: var(--users); stroke-width: 2 }
 g.chosen rect { stroke: currentColor; stroke-width: 3 }
@@ -35810,7 +35683,8 @@ function begin() {
   if (scale >= 0.75) return;
   const path = parts.get(partAround(opened)).critical.map(name => boxes.find(
     box => nameOf(box) === name || name.startsWith(`${nameOf(box)}.`))).filter(Boolean);
-  const first = stage.querySelector("g.destroy, g.fail") || stage.querySelector("g.risk")
+  const first = stage.querySelector("g.lost")
+    || stage.querySelector("g.destroy, g.fail") || stage.querySelector("g.risk")
     || path[0] || boxes[0];
   const whole = stage.firstChild.viewBox.baseVal, at = first ? first.getBBox() : {x: 0, y: 0};
   scale = Math.max(0.8, Math.min(1, stage.clientWidth / whole.width));
@@ -35926,6 +35800,7 @@ show();
 
 COLORS_TOLD = {
     "create": "is created", "update": "is updated in place", "destroy": "is destroyed",
+    "lost": "is destroyed, and takes something along for good", "read": "is read during the apply",
     "unknown": "may change, but is not checked", "fail": "fails the check",
     "risk": "may lose something", "pass": "passes",
     "reader": "is not touched, but reads one that is"}
@@ -35964,7 +35839,7 @@ def module_pictures(part: PagePart, prefix: str, whole: bool) -> dict[str, str]:
         if inside:
             shown = shown._replace(deps=reduced_around(shown.deps),
                                    actions={**drawn.actions, **colors})
-        found[module] = page_picture(shown, prefix, waves)
+        found[module] = render_svg(shown._replace(waves=waves), prefix)
         pending += inside.items()
     return found
 
@@ -38959,6 +38834,9 @@ def cmd_graph(context: Setting) -> int:
     view = context.view
     view.note(drawn.remark and f"{drawn.remark}\n")
     view.remarks(drawn.facts.get("notes", ()))
+    if form == "svg":
+        part = steps_of_only_stack(context, drawn) or PagePart(drawn, order)
+        drawn = part.drawn._replace(waves=part.waves)
     text = page_of(context, drawn, order) if form == "html" else picture_of(context, drawn, focus)
     (view.write_raw if form == "json" else view.write)(text)
     return status
@@ -39019,6 +38897,8 @@ def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
         is_page_of_plan = options["format"] == "html" and context.is_about_change
         drawn, status = asked_graph(context, data=not is_page_of_plan, needed=not known,
                                     running=is_picture)
+        if context.is_about_change and options["format"] in ("svg", "html"):
+            drawn = drawn._replace(lost=steps_that_lose(asked_change(context)))
     deps = {**dict.fromkeys(set(known) - drawn.left_out, set()), **drawn.deps}
     if options["format"] == "html" and context.is_about_change and not drawn.verdicts:
         deps = steps_and_joins(drawn, options["full"])
@@ -39032,10 +38912,30 @@ def drawn_part(context: Setting) -> tuple[Drawn, Deps, list[set[str]], int]:
     return drawn._replace(deps=deps, critical=critical), drawn.deps, focus, status
 
 
+def steps_of_only_stack(context: Setting, drawn: Drawn) -> PagePart | None:
+    """Return the steps of a change whose picture of stacks would be one box, if it has any."""
+    if len(drawn.verdicts) != 1:
+        return None
+    answer = stacks_answer(context)
+    (name, stack), = answer.stacks.items()
+    part = stack_part(stack, environment_rows(answer, False), context.options["full"])
+    notes = [*filter(None, answer.head(False)), f"These are the steps in {name}.", *part.drawn.notes]
+    return part._replace(drawn=part.drawn._replace(notes=notes)) if part.drawn.deps else None
+
+
+def steps_that_lose(change: AskedChange) -> set[str]:
+    """Return the destroys of a change that take something along for good."""
+    new, old = root_instance(change.config), root_instance(change.old) if change.old else None
+    return {destroy_node(each.name) for each in change.plan.changes
+            if each.action.destroys and not each.is_data and takes_something_along(each, new, old)}
+
+
 def page_of(context: Setting, drawn: Drawn, order: Deps) -> str:
     """Return the page of a graph. That of a plan or a forecast has the cause of each change."""
     parts = {"": PagePart(drawn, order)}
-    if is_change_of_stacks(context):
+    if only := steps_of_only_stack(context, drawn):
+        parts[""] = only
+    elif is_change_of_stacks(context):
         answer = stacks_answer(context)
         rows = grouped(environment_rows(answer, False), lambda row: row.stack)
         parts[""] = PagePart(drawn, order, findings=answer.shown(False))
@@ -39067,7 +38967,7 @@ def stack_part(stack: ComparedStack, rows: Sequence[EnvironmentRow], full: bool)
     change = stack.forecasts[name]
     drawn = drawn_steps(real_graph(change.plan, change.planned), with_all_edges=False)
     shown = drawn._replace(deps=reduced_around(steps_and_joins(drawn, full)),
-                           notes=notes or ["No object changes."],
+                           notes=notes or ["No object changes."], lost=steps_that_lose(change),
                            written=(change.config, *shared_graph(change.config)))
     return PagePart(shown._replace(critical=critical_nodes(shown)), drawn.deps,
                     told_changes(stack.ways[name]), stack.review.findings)
@@ -39281,7 +39181,7 @@ Stacks of {", ".join(SCHEMAS)}, to learn on:
   Replace one next time               minigraph taint random_pet.name
   ... or not after all                minigraph untaint random_pet.name
 minigraph COMMAND -help shows its options, minigraph version the version.
-Exit status: 0 fine, 1 an error, 2 findings; why A B: 0 yes, 1 no, 2 unknown.
+Exit: 0 fine, 1 error, 2 findings, 3 a risk; why A B: 0 yes, 1 no, 2 unknown.
 """
 
 

@@ -172,9 +172,3 @@ class ForOtherPrograms(Specs):
     def test_a_stack_with_a_line_break_in_its_name_gets_a_page(self):
         self.files({"a\nb/main.tf": block("x_y.a"), "c/main.tf": block("x_y.a")})
         self.assertIn("<!doctype html>", self.done("graph", "-format=html"))
-
-    def test_boxes_without_edges_get_a_caption_if_they_stand_under_later_waves(self):
-        chain = block("x_y.a") + block("x_y.b", "v = x_y.a.id")
-        for count, has_caption in ((1, False), (9, True)):
-            self.root(chain + "".join(block(f"x_y.n{at}") for at in range(count)))
-            self.assertEqual(has_caption, "without edges" in self.done("graph", "-format=svg"))

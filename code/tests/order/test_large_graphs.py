@@ -43,6 +43,3 @@ class Pictures(unittest.TestCase):
         picture = main.render_svg(drawn._replace(critical=main.critical_nodes(drawn)))
         self.assertEqual((3, 2), (picture.count('class="critical"'), picture.count('class="plain critical"')))
         self.assertIn(">arrow: needs, orange: critical path<", picture)
-
-    def test_unconnected_nodes_share_several_columns(self):
-        self.assertEqual({0, 1, 2}, set(main.packed_columns({f"n{number}": set() for number in range(40)}).values()))

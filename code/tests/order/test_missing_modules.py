@@ -75,7 +75,7 @@ class TwoThatReferToEachOther(Stacks):
         drawn = self.done("graph")
         for arrow in ('"module.cluster" -> "module.access"', '"module.access" -> "module.cluster"'):
             self.assertIn(arrow, drawn)
-        self.assertRegex(self.done("graph", "-format=svg"), "marker-end=.* marker-start=")
+        self.assertRegex(self.done("graph", "-format=svg"), r'(?s)data-link="(\d) (\d)".*data-link="\2 \1"')
 
     def test_validate_and_review_find_nothing_wrong(self) -> None:
         self.assertIn("Success!", self.done("validate"))

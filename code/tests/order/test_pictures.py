@@ -187,7 +187,7 @@ module "two" {
 
     def test_of_a_large_one_a_module_is_a_box_and_a_line_says_so(self) -> None:
         ran = self.picture(50)
-        self.assertEqual(["module.one (50)", "module.two (50)"], re.findall(r"<text[^>]*>(module[^<]*)", ran.out))
+        self.assertEqual(["one (50)", "two (50)"], re.findall(r"<text x[^>]*>([^<]*)", ran.out))
         self.assertIn("stroke-width: 5", ran.out)
         self.assertEqual("102 nodes are drawn as 2, with 2 modules folded and 2 data sources left out."
                          " Use -focus=ADDRESS to draw one part, or -full to draw everything.\n", ran.err)
@@ -209,7 +209,7 @@ module "two" {
 
     def test_focus_opens_a_module_and_leaves_its_neighbors_folded(self) -> None:
         labels = re.findall(r'<text x[^>]*>([^<]*)', self.picture(50, "-focus=module.two").out)
-        self.assertEqual({"module.one (50)", *(f"x_y.r{number}" for number in range(50))}, set(labels))
+        self.assertEqual({"one (50)", *(f"r{number}" for number in range(50))}, set(labels))
 
     def test_a_data_source_in_focus_is_not_left_out(self) -> None:
         self.stack({"x_y": {f"r{number}": {"v": "${data.x_y.d.id}"} for number in range(90)}}, data={"x_y": {"d": {}}})
@@ -226,9 +226,9 @@ module "two" {
     def test_nothing_covers_the_link_that_enlarges_it(self) -> None:
         self.assertTrue(self.picture(2).out.endswith("</a>\n</svg>\n"))
 
-    def test_a_long_thick_edge_is_thick_all_the_way(self) -> None:
+    def test_a_line_for_many_edges_is_thick(self) -> None:
         picture = main.render_svg(main.Drawn(deps("c>b x, b>a"), weights={("c", "x"): 4}))
-        self.assertEqual(2, picture.count('style="stroke-width: 3"'))
+        self.assertEqual(1, picture.count('style="stroke-width: 3"'))
 
     def test_full_draws_all_of_it(self) -> None:
         ran = self.picture(50, "-full")

@@ -25,7 +25,8 @@ Error: Cycle: terraform_data.user, terraform_data.user (destroy deposed 1f), ter
 
 def leaving(flag, kind="terraform_data"):
     """Return an edit that replaces a block, and deletes another that it has used."""
-    return {"main.tf": f"«{block(f'{kind}.old')}¦»" + block("terraform_data.user", f"triggers_replace = [«{kind}.old.id¦»]", flag)}
+    user = block("terraform_data.user", f"triggers_replace = [«{kind}.old.id¦»]", flag)
+    return {"main.tf": f"«{block(f'{kind}.old')}¦»" + user}
 
 
 def rules(answer):

@@ -31,7 +31,7 @@ TOP = CODE.parent
 README = TOP / "README.md"
 GUIDE = CODE / "README.md"
 DOCUMENTS = [README, GUIDE, *sorted((TOP / "outputs").glob("*.md"))]
-PICTURES = {TOP / "outputs" / "release.svg": ["-chdir=release", "graph", "-format=svg"]}
+PICTURES = {TOP / "outputs" / "demo.svg": ["-chdir=demo", "graph", "-format=svg"]}
 ELLIPSIS = "..."
 END_OF_COMMAND = re.compile(r"== ended with (\d+) ==\n")
 OTHER_TOOLS = re.compile(r"(tofu|terraform|git|pipx?|bash|ruff|mypy|python3 (-m|code/tools/))\b")
