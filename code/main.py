@@ -34395,7 +34395,9 @@ def split_findings(findings: Iterable[Finding], whole: bool) -> tuple[list[Findi
     """Return the findings of a change that are told in full, and a line for each of the others."""
     groups = alike(sorted(with_renames_joined(findings, whole),
                           key=lambda each: (not is_loss(each), LEVELS.index(each.level))))
-    lengths = itertools.accumulate(len(findings_lines(group, whole)) for group in groups)
+    lengths = itertools.accumulate(
+        len(findings_lines([each._replace(fix=str(each.fix)) for each in group], whole))
+        for group in groups)  # the comments that accept them crowd no finding out
     fitting = len(groups) if whole else max(1, sum(each <= MOST_FINDING_LINES for each in lengths))
     others = [finding_in_short(group[0]) for group in groups[fitting:]]
     return [each for group in groups[:fitting] for each in group], others
@@ -34501,6 +34503,14 @@ def is_prose(line: str) -> bool:
 
 
 MOST_OFFERS = 3  # without -all, so many comments are shown for alike findings or risks
+MOST_ADVISED = 1_000  # characters of a command
+
+
+def shown_advice(fix: str, whole: bool) -> str:
+    """Return some advice. A command for very many objects is shown whole with -all, or not at all."""
+    return "\n".join(line if whole or len(line) <= MOST_ADVISED or not line.startswith("terraform ")
+                     else "The command for that is long, and -all shows it."
+                     for line in fix.split("\n"))
 
 
 def offers_text(advice: Iterable[Advice], whole: bool) -> str:
@@ -34547,7 +34557,8 @@ def findings_lines(findings: Iterable[Finding], whole: bool) -> list[str]:
             for item in places.values():
                 lines.append(f"      {place_of_finding(item)} {item.address}")
                 lines += advice_lines(item.fix, " " * 8) if len(fixes) > 1 else []
-        shared = first.fix * (len(fixes) == 1) + offers_text((each.advice for each in group), whole)
+        shared = shown_advice(first.fix, whole) if len(fixes) == 1 else ""
+        shared += offers_text((each.advice for each in group), whole)
         lines += advice_lines(shared.lstrip("\n"), "    ") if shared else []
         lines.append("")
     return lines
@@ -34841,7 +34852,7 @@ def finding_markdown(group: list[Finding], edits: Mapping[Value, str], whole: bo
         claim = f"**{markdown_text(claim)}**" + (place and f" ({markdown_text(place)})") + "."
     level = "" if first.level == "error" else f", {first.level}"
     told = markdown_text(" ".join(f"{each}." for each in rest))
-    fixes = [*dict.fromkeys(each.fix for each in group)]
+    fixes = [*dict.fromkeys(shown_advice(each.fix, whole) for each in group)]
     if edit and blocks != edit and first.line:
         fixes.append(f"The block is at {blocks}.")
     return (f"\n{claim} {told}{told and ' '}({first.rule}{level})\n"

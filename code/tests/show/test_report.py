@@ -34,7 +34,7 @@ class AlikeThingsShareALine(Report):
     def test_objects_of_a_block_with_one_cause_do_and_all_keeps_each(self):
         text = self.after({"main.tf": buckets(200)}, {"main.tf": buckets(1)}).out
         self.assertIn('  - 199 objects like aws_s3_bucket.a["n1"]: ', text)
-        self.assertEqual((True, True), (text.count("\n") < 20, """'aws_s3_bucket.a["n199"]'""" in text))
+        self.assertEqual((True, True), (text.count("\n") < 20, len(text) < 1500))
         self.assertEqual(199, self.told("review", "-since=HEAD", "-all").count("\n  - aws_s3_bucket"))
         self.assertEqual(199, len(self.reviewed({})[1]["changes"]))
         self.assertIn("199 objects like", self.told("review", "-since=HEAD", "-format=markdown"))
