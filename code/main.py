@@ -19771,6 +19771,10 @@ class Forecast:
             # 3. An attribute triggers only if its value differs too.
             elif read_address(tree.text).resource.count(".") > 1:
                 level = min(level, how_different(former.part(tree).value, becomes))
+            # 4. With a dot, as in keepers.k, OpenTofu finds no key of a map, and so no difference.
+            is_dotted = re.search(r"\w\.\w+\Z", tree.text) and without_keys(tree.text).count(".") > 2
+            if is_dotted and not tree.text.startswith("terraform_data."):
+                level = min(level, MAY_DIFFER)
             if level != SAME:
                 yield Difference(REPLACES if level == DIFFERS else MAY_REPLACE, TRIGGERED, None,
                                  tree.text)
@@ -34394,7 +34398,8 @@ def with_renames_joined(findings: Iterable[Finding], whole: bool) -> list[Findin
 def split_findings(findings: Iterable[Finding], whole: bool) -> tuple[list[Finding], list[str]]:
     """Return the findings of a change that are told in full, and a line for each of the others."""
     groups = alike(sorted(with_renames_joined(findings, whole),
-                          key=lambda each: (not is_loss(each), LEVELS.index(each.level))))
+                          key=lambda each: (not is_loss(each), LEVELS.index(each.level),
+                                            each.rule != "renamed")))  # a move may end the others
     lengths = itertools.accumulate(
         len(findings_lines([each._replace(fix=str(each.fix)) for each in group], whole))
         for group in groups)  # the comments that accept them crowd no finding out

@@ -74,6 +74,12 @@ class Steps(Following):
         nodes = self.nodes(block("terraform_data.a", "input = «1¦2»") + block("data.x_y.d", "name = terraform_data.a.output"))
         self.assertEqual("read", nodes["data.x_y.d"]["action"])
 
+    def test_a_trigger_that_names_the_key_of_a_map_with_a_dot_is_uncertain(self):
+        for step, is_sure in ((".k", False), ('["k"]', True)):
+            text = block("random_pet.a", 'keepers = { k = "«1¦2»" }') + block(
+                "terraform_data.b", block("lifecycle", f"replace_triggered_by = [random_pet.a.keepers{step}]"))
+            self.assertEqual(is_sure, self.change({"main.tf": text})["changes"][-1]["sure"])
+
     def test_the_remark_that_opentofu_repeats_is_no_part_of_the_old_value(self):
         line = main.printed_line('  ~ a = "x" # forces replacement -> (known after apply) # forces replacement')
         self.assertEqual(('"x" -> (known after apply)', True), (line.text, line.forces))
