@@ -5172,7 +5172,7 @@ class NotInClone(NotComputed):
 
 
 def checksums_in(disk: Disk, directory: str) -> dict[tuple[str, str], str]:
-    """Return an empty table for the checksums of files, which a disk keeps if nothing writes to it."""
+    """Return an empty table for checksums, which a disk keeps if nothing writes to it."""
     return {}
 
 
@@ -5986,8 +5986,8 @@ class Evaluator:
         if name == "nonsensitive":
             return values[0].value if isinstance(values[0], Sensitive) else values[0]
         values = [self.opened(each, name not in KEEPING_MARKS) for each in values]
+        is_shared = name in FUNCTIONS and not loop_results().over_files.isdisjoint(map(id, values))
         try:
-            is_shared = name in FUNCTIONS and not loop_results().over_files.isdisjoint(map(id, values))
             return self.apply_once(name, values) if is_shared else self.apply(name, values)
         except InvalidValue as error:
             # The real tools may return an unknown before they notice, but not for a faulty file.
@@ -6638,7 +6638,7 @@ def is_one_type(name: str) -> bool:
     return "_" in name and "*" not in name
 
 
-# How the aws provider begins the names of the types that awscc, like CloudFormation, begins otherwise.
+# The services of awscc whose types begin with other words in the aws provider.
 AWS_SERVICES = {"ec2": ("", "ebs_"), "rds": ("",), "rds_db": ("rds_",), "logs": ("cloudwatch_",),
                 "events": ("cloudwatch_event_",), "apigateway": ("api_gateway_",),
                 "route53_hosted": ("route53_",), "stepfunctions": ("sfn_",)}
@@ -8877,7 +8877,8 @@ def matching(name: str, deps: Deps) -> set[str]:
 LETTER = 7.3  # width of a letter in the font below
 PICTURE_STYLE = """
 svg { background: #fff; font: 12px ui-monospace, Menlo, Consolas, monospace }
-.join { stroke-width: 5 } svg a { display: none; cursor: zoom-in } svg a rect { fill: transparent; stroke: none }
+.join { stroke-width: 5 }
+svg a { display: none; cursor: zoom-in } svg a rect { fill: transparent; stroke: none }
 rect { fill: #f4f6fa; stroke: #6b7a90 } text { fill: #1b2430 } path { fill: none; stroke: #8a97a8 }
 .frame { fill: #8a97a81a; stroke: #8a97a8; stroke-dasharray: none } .title { fill: #5a6778 }
 .explicit { stroke-dasharray: 5 3 } .loop { stroke: #d22; stroke-width: 2 }
@@ -15336,7 +15337,8 @@ def with_state_from_files(plan: RealPlan, old: Config, new: Config) -> RealPlan:
         is_unordered = change.action.replaces and not plan.source.orders_replacements
         if is_unordered and change.block in is_first:
             change = change._replace(action=Action.CREATE_THEN_DELETE)
-        changes.append(change._replace(provider=providers.get(change.block) or providers.get(former, "")))
+        provider = providers.get(change.block) or providers.get(former, "")
+        changes.append(change._replace(provider=provider))
         if change.action is not Action.CREATE:
             objects[change.name] = Recorded((*then.get(former, ()), *now.get(change.block, ())),
                                             former in was_first)
@@ -16072,7 +16074,8 @@ def filled_by_stack(root: ModuleInstance, kind: str) -> set[Address]:
         for block in module.config.of_kind("resource"):
             if block.type not in (writer, f"{kind}_rotation") or argument not in block.body:
                 continue
-            is_own = block.type == writer and not holds_data(writer, {}, ignored_arguments(block.body))
+            is_ignored = holds_data(writer, {}, ignored_arguments(block.body))
+            is_own = block.type == writer and not is_ignored
             for key in as_map(module.instances(block)) if is_own else module.keys_of(block):
                 secrets = objects_behind(term_at(module, block, (argument,), key))
                 if not is_own:
@@ -16274,7 +16277,8 @@ class Losses:
         return (f"write the present value of {some(names)} instead of taking it from"
                 f" {some(sources, 2)}, which is replaced. Or undo the edit that replaces that")
 
-    def advice(self, lost: list[Address], imports: Sequence[Block], late: Mapping[str, str]) -> Advice:
+    def advice(self, lost: list[Address], imports: Sequence[Block],
+               late: Mapping[str, str]) -> Advice:
         """Return how to keep the objects of a block, and for a deleted one how to accept the loss."""
         address = lost[0]
         former = self.changes[lost[0]].previous
@@ -16288,9 +16292,10 @@ class Losses:
                 f"terraform state rm {' '.join(shell_word(str(each)) for each in lost)}")
         if not term_of(self.root, address):
             block = f"removed {{\n  from = {address.block}\n  lifecycle {{ destroy = %s }}\n}}"
-            pastes = [Paste("removed.tf", 0, block % "false"), Paste("removed.tf", 0, block % "true", True)]
-            text = (f"To keep the object, put its block back, or add to the root module:\n{pastes[0].text}"
-                    f"\n{IF_MEANT}, add to the root module:\n{pastes[1].text}")
+            pastes = [Paste("removed.tf", 0, block % "false"),
+                      Paste("removed.tf", 0, block % "true", accepts=True)]
+            text = ("To keep the object, put its block back, or add to the root module:\n"
+                    f"{pastes[0].text}\n{IF_MEANT}, add to the root module:\n{pastes[1].text}")
             if former and former.block != address.block:
                 text = f"First check the moved block that takes {former} there.\n{text}"
         label = str(self.before[address].label or "")
@@ -20874,7 +20879,7 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
 NO_VALUES = ("//", "description", "depends_on", "lifecycle", "validation", "precondition",
              "sensitive", "deprecated", *AFTER_THE_PLAN)  # these reach no argument of an object
 OF_WHOLE_BLOCK = ("source", "version", "provider", "providers")  # these count for each instance
-TEXT_CALL = lazy_pattern(r"\b(template)?file\s*\(")  # a checksum takes all of a file, and chooses nothing
+TEXT_CALL = lazy_pattern(r"\b(template)?file\s*\(")  # a checksum chooses no part of a file
 MOST_COMPARED_LINES = 20_000  # in a longer data file, all that has changed counts as one edit
 
 
@@ -21115,7 +21120,8 @@ def value_edits(forecast: Forecast, texts: Mapping[str, tuple[str, str]]) -> Ite
     names = {node: moved_block(node, forecast.moves) if forecast.moves else node
              for node in sorted(forecast.edited) if then.block_of(node)}
     pairs = [*names.items(), *(("", node) for node in sorted(forecast.edited - {*names.values()}))]
-    calls = {moved_block(prefix.removesuffix("."), forecast.moves) for prefix in then.scopes if prefix}
+    calls = {moved_block(prefix.removesuffix("."), forecast.moves)
+             for prefix in then.scopes if prefix}
     for was, node in pairs:
         if not (was or calls.issuperset(module_paths(node))):
             continue  # of a new call, the edit is what uses it
@@ -23147,7 +23153,8 @@ class Suspicion:
         for (node, edge), seen in edges.items():
             row = by_rule[edge].pair.row if edge in by_rule else None
             if row and (row.on_destroy or row is BY_NAME or node not in destroyed):
-                weighed[node, edge] = [Clue(RULE_POINTS, row.wrong, True), *sorted(seen, reverse=True)]
+                weighed[node, edge] = [Clue(RULE_POINTS, row.wrong, is_reason=True),
+                                       *sorted(seen, reverse=True)]
             else:
                 weighed[node, edge] = sorted([*seen, *self.clues(*edge)], reverse=True)
         points = {key: sum(each.points for each in clues) for key, clues in weighed.items()}
@@ -23237,7 +23244,7 @@ def limits_and_reason_in(text: str) -> tuple[dict[str, list[str]], str]:
     """Split the text of a comment. A limit that we took for its reason would accept too much, so:
 
     1. A limit counts wherever it stands, also if it is misspelt.
-    2. Before the reason, it may have a colon. Any other WORD=VALUE there is a limit that nothing fits.
+    2. Before the reason, it may have a colon. Any other WORD=VALUE there accepts nothing.
     """
     limits: dict[str, list[str]] = {}
     reason = ""
@@ -23386,7 +23393,8 @@ class IgnoreComments:
             return None
         names = {**run, "rule": ["data-loss"], "instance": [str(address)], "block": [address.block]}
         found = self.covering(*file_and_line(nearest_spot(root, address), self.config))
-        return next(iter(self.fitting((each for each in found if each not in self.spent), names)), None)
+        fresh = [each for each in found if each not in self.spent]
+        return next(iter(self.fitting(fresh, names)), None)
 
     def offer(self, file: str, line: int, limits: RunNames, address: str) -> Paste | None:
         """Return the comment that accepts one thing: above its block, or else in the settings."""
@@ -30015,15 +30023,17 @@ class ComparedStack:
     def comments(self) -> IgnoreComments:
         """Its minigraph:ignore comments, which may call an environment by either of its names."""
         def names_of(short: str) -> list[str]:
-            return [short or UNNAMED, *(name for name, each in self.short_names.items() if each == short)]
+            return [short or UNNAMED,
+                    *(name for name, each in self.short_names.items() if each == short)]
         return IgnoreComments(self.new, self.old, self.loader.place._replace(names_of=names_of))
 
     def with_offer(self, finding: Finding) -> Finding:
-        """Return a finding with its comment. For a loss, that names the unsure runs that have it too."""
+        """Return a finding with its comment. For a loss, that names the unsure runs too."""
         block = without_keys(finding.address)
         unsure = [self.short_names[each.run.environment.name] for each in self.outcomes
                   if each.run.is_possible and block in each.losers and finding.rule == "data-loss"]
-        return self.comments.with_offer(finding, [*dict.fromkeys([*finding.parts.environments, *unsure])])
+        names = [*dict.fromkeys([*finding.parts.environments, *unsure])]
+        return self.comments.with_offer(finding, names)
 
     @cached_property
     def by_comments(self) -> dict[str, dict[Address, str]]:
@@ -30103,7 +30113,8 @@ class ComparedStack:
             findings = [] if is_unreadable(predecessor) else (  # all its problems may be old
                 new_findings(findings, review_config(predecessor).findings, new))
         errors = list(dict.fromkeys(self.errors + self.own_errors))
-        findings = [*map(self.with_offer, findings), *(finding_from(each, "invalid") for each in errors)]
+        findings = [*map(self.with_offer, findings),
+                    *(finding_from(each, "invalid") for each in errors)]
         return result._replace(problems=errors, findings=findings)
 
 
@@ -30351,7 +30362,8 @@ class UnmetEdits:
         there = {*blocks_with_objects(old), *(end.block for end in self.forecast.arrivals),
                  *(each.address for each in new.of_kind("output"))}
         for key, edits in ledger.edits_of(self.outcome).items():
-            if key in ledger.met or all(there.isdisjoint(self.reach(each, each.nodes)) for each in edits):
+            reaches_only_new = all(there.isdisjoint(self.reach(each, each.nodes)) for each in edits)
+            if key in ledger.met or reaches_only_new:
                 continue
             is_costly = ledger.probe(self.forecast).compared * 2 > len(there)
             if is_costly or not ledger.meets(self.outcome, key):
@@ -30396,7 +30408,8 @@ def ways_to_meet_edits(loader: SideLoader, outcome: Outcome, ledger: EditLedger,
     free = OtherValues(edits.free)
     trial = tried(loader, outcome, free)
     news = {block for block, fate in fates_in(trial) if (block, fate) not in shown}
-    if causes := edits.causes_of(news | {f"output.{name}" for name in trial.outputs - outcome.outputs}):
+    news |= {f"output.{name}" for name in trial.outputs - outcome.outputs}
+    if causes := edits.causes_of(news):
         how = f"by the edit at {some([*causes], 2)}, which shows in no known environment"
         yield OtherWay(free, OpenKind.ASSUMPTION, how, (), set().union(*causes.values()), trial)
 
@@ -30873,10 +30886,11 @@ RUNNERS = {"makefile": "make", "justfile": "just", "taskfile.yml": "task", "task
 
 @cached_for_one_command
 def files_that_lead_to_terraform(side: Snapshot) -> set[str]:
-    """Return the scripts, workflows and files of the environment whose variables may reach a stack."""
+    """Return the scripts, workflows and .env files whose variables may reach a stack."""
     whole = side.whole
     texts = {}
-    for path in (os.path.join(place, name) for place, names in whole.listed.items() for name in names):
+    paths = (os.path.join(place, name) for place, names in whole.listed.items() for name in names)
+    for path in paths:
         with suppress(OSError):
             if PIPELINE_FILES.search(f"/{whole.name(path)}"):
                 texts[path] = decoded_text(whole.disk.read(path)).lower()
@@ -31069,7 +31083,8 @@ def edit_mark(revisions: Revisions, files: Iterable[str]) -> str:
     """
     counts: Counter[tuple[str, str]] = Counter()
     for file in {*files} - {revisions.new.own_settings.path}:
-        for side, path, step in ((revisions.old, revisions.in_old(file), -1), (revisions.new, file, 1)):
+        sides = (revisions.old, revisions.in_old(file), -1), (revisions.new, file, 1)
+        for side, path, step in sides:
             with suppress(OSError, ValueError):  # it may be on one side only
                 text = side.disk.read(path).decode(errors="backslashreplace")
                 for line in re.sub(r"(?m)^(re)?moved \{\s*\n( .*\n)+\}", "", text).splitlines():
@@ -31095,7 +31110,7 @@ def spots_of_risk(part: NotCompared, config: Config) -> list[Spot]:
 
 def with_acceptance(revisions: Revisions, part: NotCompared,
                     stack: ComparedStack | None) -> NotCompared:
-    """Return a risk with the reason for which the change accepts it, or else with a comment for that."""
+    """Return a risk with the reason for which the change accepts it, or else with a comment."""
     new = revisions.new
     directory = next((each for each in new.stacks if new.name(each) == part.stack), new.top) if (
         not stack) else stack.pair.stack
@@ -32712,7 +32727,7 @@ def without_wrapping(text: str) -> str:
 
 
 def whole_errors(text: str, with_code: bool = False) -> list[tuple[str, str]]:
-    """Return the address and the text of each error in a log, perhaps with the code that it quotes."""
+    """Return the address and the text of each error in a log, perhaps with its quoted code."""
     told = [as_map(event.get("diagnostic")) for _, event in events_in(text)]
     if any(told):
         return [(str(each.get("address", "")), f"{each.get('summary')}\n{each.get('detail', '')}")
@@ -35347,7 +35362,7 @@ def page_box(drawn: Drawn, sheet: Sheet, node: str, name: str) -> str:
 
 
 def render_svg(drawn: Drawn, prefix: str | None = None) -> str:
-    """Return a graph as a picture: a file of its own, or with a ``prefix`` for its names in a page."""
+    """Return a graph as a picture. With a ``prefix`` for its names, it is a part of a page."""
     from html import escape
     labels, notes = stack_labels(drawn) if drawn.noun == "stack" else block_labels(drawn)
     deps = {node: drawn.deps[node] - {node} for node in sorted(drawn.deps, key=sort_key)}
@@ -36358,9 +36373,11 @@ def report_on_errors(text: str, planned: PlannedConfig) -> tuple[str, Document]:
             advice = ASK_ABOUT_LOOP.format(" -plan=THIS_TEXT" * bool(LISTED.search(text)))
         found = cycle.diagnostics if cycle else [Diagnostic(f"Cycle: {', '.join(members)}", advice)]
         return "".join(map(diagnostic_text, found)).lstrip(), {
-            "loops": [{"members": list(each.loop or members), "detail": each.detail} for each in found]}
+            "loops": [{"members": list(each.loop or members), "detail": each.detail}
+                      for each in found]}
     ending = ending_from_errors(text, planned)
-    lines = ["This text has no steps, so the answer comes from the files alone.", *ending_lines(ending)]
+    lines = ["This text has no steps, so the answer comes from the files alone.",
+             *ending_lines(ending)]
     if lacking := [each.name for each in ending.failures
                    if without_keys(each.name.removesuffix(" (destroy)")) not in planned.deps]:
         lines += ["", wrapped(f"The files here lack {some(lacking, 3)}. For suspects, ask in the"
@@ -38008,7 +38025,8 @@ def cmd_timings(context: Setting) -> int:
     planned = planned_configuration(load_config(context.directory), tool_of(log))
     hidden = [module for module in planned.causes.missing if re.search(f"{module}[.[]", log)]
     if hidden:  # without these modules' files, the dependency graph is incomplete
-        context.view.note(f"{missing_note(hidden)}\nThe order in there is guessed from the times.\n\n")
+        context.view.note(f"{missing_note(hidden)}\n"
+                          "The order in there is guessed from the times.\n\n")
     likely, _ = shared_graph(planned.causes.config)  # the times tell which of its edges hold
     graph = planned.deps if not hidden or find_cycle(likely) else likely
     text, document, trace = timings_report(

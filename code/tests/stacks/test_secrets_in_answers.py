@@ -25,6 +25,12 @@ class OneIdeaOfASecret(Checked):
             self.assertNotIn("madeup", self.printed(declared + text).lower())
             self.assertEqual("replace .", self.outcome({"main.tf": BACKEND + declared + text}))
 
+    def test_such_a_value_causes_no_error_that_only_a_sensitive_one_would(self):
+        os.environ["TF_VAR_stage"] = "prod"
+        text = (block('variable "stage"') + bucket('«"prod"¦var.stage»') + block('output "o"', "value = «1¦var.stage»")
+                + block("terraform_data.a", 'input = file("${var.stage}.txt")'))
+        self.assertEqual("pass", self.answer({"main.tf": BACKEND + text, "prod.txt": "«a¦b»"})["verdict"])
+
     def test_a_moved_block_still_fits_a_key_from_the_shell(self):
         os.environ["TF_VAR_stage"] = "prod"
         move = block("moved", "from = aws_s3_bucket.a", 'to = aws_s3_bucket.a["prod"]')
