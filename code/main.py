@@ -23159,6 +23159,7 @@ class Suspicion:
                 weighed[node, edge] = sorted([*seen, *self.clues(*edge)], reverse=True)
         points = {key: sum(each.points for each in clues) for key, clues in weighed.items()}
         found: dict[str, list[Suspect]] = {node: [] for node, _ in edges}
+        lines: set[tuple[str, str]] = set()
         for node, edge in sorted(points, key=lambda key: (-points[key], key)):
             other, = set(edge) - {node}
             is_done = len(found[node]) == MOST_GUESSES or any(
@@ -23167,14 +23168,15 @@ class Suspicion:
                 continue
             if advice := self.advice(*edge, by_rule.get(edge)):
                 fix = line_for(node, *advice)
+                if advice[0] and (node, fix) in lines:  # an earlier suspect is in the same module
+                    continue
+                lines.add((node, fix))
                 kinds = " ".join(self.survey.found[end].kind for end in edge)
-                if advice[0] and (ACCOUNT_AND_GRANT.fullmatch(kinds)
-                                  or not any(each.is_reason for each in weighed[node, edge])):
+                has_reason = any(each.is_reason for each in weighed[node, edge])
+                if advice[0] and (ACCOUNT_AND_GRANT.fullmatch(kinds) or not has_reason):
                     fix = ""
-                if not (fix and advice[0]) or all(each.fix != fix for each in found[node]):
-                    reason = " ".join(each.sentence for each in weighed[node, edge][:2])
-                    found[node].append(
-                        Suspect(other, reason, fix, points[node, edge] >= STRONG_POINTS))
+                reason = " ".join(each.sentence for each in weighed[node, edge][:2])
+                found[node].append(Suspect(other, reason, fix, points[node, edge] >= STRONG_POINTS))
         return found
 
 
