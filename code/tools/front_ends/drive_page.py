@@ -145,7 +145,7 @@ class ThePage(unittest.TestCase):
         self.assertEqual([["stacks/orders"], ["stacks/web"], ["stacks/reports"]],
                          [self.boxes(each) for each in (".fail", ".pass", ".reader")])
         self.page.click("g.fail")
-        self.assertEqual(["aws_db_instance.orders (destroy)"], self.boxes(".destroy:not(.dim)"))
+        self.assertEqual(["aws_db_instance.orders (destroy)"], self.boxes(".lost:not(.dim)"))
         self.assertIn("It is for the environment prod", self.page.inner_text("aside"))
         self.page.click("g.update")
         self.assertRegex(self.page.inner_text("aside"), r"(?s)Needs 2 directly.*value = aws_db_instance.orders.address")
