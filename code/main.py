@@ -18288,7 +18288,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE, sets_only_tags
 #   what it reads: reads_of, note_mentions
-#   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in, DROPPED
+#   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in, DROPPED,
+#                  hunks_between
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, missing_releases,
 #                  unknown_losses, NotCompared, OpenKind, Remedy, possible_losses, feeding_calls,
 #                  WantedInput, inputs_behind, remote_calls, WorstCase, is_for_callers, any_values,
@@ -21088,20 +21089,25 @@ def edits_in_input(side: ForecastInstance, other: ForecastInstance,
                         partial(block_with_part, stand_in, path, value), is_input=True)
 
 
+def hunks_between(old: list[str], new: list[str]) -> list[tuple[int, int, int, int]]:
+    """Return each stretch in which two lists of lines differ, with its start and end in both."""
+    import difflib
+    if len(old) + len(new) > MOST_COMPARED_LINES:
+        return [(0, len(old), 0, len(new))]
+    steps = difflib.SequenceMatcher(None, old, new).get_opcodes()
+    return [step[1:] for step in steps if step[0] != "equal"]
+
+
 @cached_for_one_command
 def edits_in_text(then: str, now: str) -> list[tuple[int, Callable[[], str]]]:
     """Return the line of each edit in a data file, with what makes the text without that edit."""
-    import difflib
     old, new = (re.split(r"(?<=[\n,])", text) for text in (then, now))  # a line may hold many rows
-    hunks: Iterable[tuple[str, int, int, int, int]] = [("replace", 0, len(old), 0, len(new))]
-    if len(old) + len(new) <= MOST_COMPARED_LINES:
-        hunks = difflib.SequenceMatcher(None, old, new).get_opcodes()
 
     def without(was: list[str], start: int, end: int) -> str:
         return "".join([*new[:start], *was, *new[end:]])
     lines = [*accumulate((piece.count("\n") for piece in new), initial=1)]
     found: list[tuple[int, Callable[[], str]]] = []
-    for _, first, last, start, end in hunks:
+    for first, last, start, end in hunks_between(old, new):
         if last - first != end - start:
             found.append((lines[start], partial(without, old[first:last], start, end)))
             continue
@@ -24659,6 +24665,13 @@ class GitDisk(StillDisk):
         while around not in self.entries and len(around) > len(self.top):
             around = os.path.dirname(around)
         return self.entries.get(place, GitEntry()).mode if around in self.entries else ""
+
+    def checksum(self, path: str) -> str:
+        """Return the id that git has for a path, or "". That of a submodule is its commit."""
+        if path in self.entries:
+            return self.entries[path].checksum
+        lines = git_names(self.top, "", "ls-files", "--stage", "--", f":(literal){path}")
+        return " ".join(line.split()[1] for line in lines)
 
     def is_link(self, path: str) -> bool:
         """Return whether this version has a symbolic link at a path."""
@@ -31078,21 +31091,26 @@ class PipelineEdits:
 #   ->  NotCompared(OpenKind.PROVIDER, ..., accepted="The plan is empty.")
 
 
-def edit_mark(revisions: Revisions, files: Iterable[str]) -> str:
-    """Return a short checksum of the lines that come and go in some files, which a rebase keeps.
+def lines_for_edit_mark(disk: Disk, path: str) -> list[str]:
+    """Return the lines of a file, without comments and without the blocks that our advice adds."""
+    try:
+        text = disk.read(path).decode(errors="backslashreplace")
+    except (OSError, ValueError):  # the file is on one side only, or it is a submodule
+        text = disk.checksum(path) if isinstance(disk, GitDisk) and disk.exists(path) else ""
+    lines = map(str.strip, re.sub(r"(?m)^(re)?moved \{\s*\n( .*\n)+\}", "", text).splitlines())
+    return [line for line in lines if line and not line.startswith(("#", "//"))]
 
-    It leaves out comments, and the blocks that our advice adds.
-    """
-    counts: Counter[tuple[str, str]] = Counter()
-    for file in {*files} - {revisions.new.own_settings.path}:
-        sides = (revisions.old, revisions.in_old(file), -1), (revisions.new, file, 1)
-        for side, path, step in sides:
-            with suppress(OSError, ValueError):  # it may be on one side only
-                text = side.disk.read(path).decode(errors="backslashreplace")
-                for line in re.sub(r"(?m)^(re)?moved \{\s*\n( .*\n)+\}", "", text).splitlines():
-                    if line.strip() and not line.lstrip().startswith(("#", "//")):
-                        counts[revisions.new.own_settings.name_of(file), line.strip()] += step
-    return digest(ascii(sorted(each for each in counts.items() if each[1])).encode())[:6]
+
+def edit_mark(revisions: Revisions, files: Iterable[str]) -> str:
+    """Return a short checksum of the edits in some files. A rebase keeps it, as it has no places."""
+    settings = revisions.new.own_settings
+    edits = []
+    for file in sorted({*files} - {settings.path}):
+        old = lines_for_edit_mark(revisions.old.disk, revisions.in_old(file))
+        new = lines_for_edit_mark(revisions.new.disk, file)
+        edits += [(settings.name_of(file), old[first:last], new[start:end])
+                  for first, last, start, end in hunks_between(old, new)]
+    return digest(ascii(edits).encode())[:6]
 
 
 def spots_of_risk(part: NotCompared, config: Config) -> list[Spot]:

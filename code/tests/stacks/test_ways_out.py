@@ -1,6 +1,7 @@
 """The check: every stop has a way out, and following it is safe. «OLD¦NEW» marks an edit."""
 import re
 import shutil
+import subprocess
 import sys
 from pathlib import Path
 
@@ -82,6 +83,23 @@ class AComment(Following):
         self.assertEqual("fail", self.edited("= var.stage", '= "b"')["verdict"])
         self.after(self.change({"app/main.tf": REMOTE}))
         self.assertEqual("risk", self.edited("kept", "other")["verdict"])
+
+    def test_it_ends_if_a_later_push_only_swaps_two_lines(self):
+        text = REMOTE.replace('"kept"', '[\n"a",\n"b",\n]')
+        self.assertEqual("pass", self.after(self.change({"app/main.tf": text}))["verdict"])
+        self.assertEqual("risk", self.edited('"a",\n"b",', '"b",\n"a",')["verdict"])
+
+    def test_it_ends_if_a_missing_submodule_gets_another_commit(self):
+        def point_at(digit):
+            subprocess.run(["git", "update-index", "--add", "--cacheinfo", f"160000,{digit * 40},sub"],
+                           cwd=self.directory, check=True)
+            return self.asked()
+        self.change({"app/main.tf": block('module "m"', 'source = "../sub"')})
+        Path(self.path("sub")).mkdir()
+        point_at("1")
+        self.commit({})
+        self.assertEqual("pass", self.after(point_at("2"))["verdict"])
+        self.assertEqual("risk", point_at("3")["verdict"])
 
     def test_one_for_a_loss_leaves_the_finding_that_the_apply_fails(self):
         table = block("aws_dynamodb_table.a", 'name = "a"', 'hash_key = "«a¦b»"', "lifecycle { create_before_destroy = true }")
