@@ -30900,8 +30900,8 @@ RUNNERS = {"makefile": "make", "justfile": "just", "taskfile.yml": "task", "task
 
 
 @cached_for_one_command
-def files_that_lead_to_terraform(side: Snapshot) -> set[str]:
-    """Return the scripts, workflows and .env files whose variables may reach a stack."""
+def scripts_apart_from_terraform(side: Snapshot) -> set[str]:
+    """Return the scripts, workflows and .env files that we have read, and that reach no stack."""
     whole = side.whole
     texts = {}
     paths = (os.path.join(place, name) for place, names in whole.listed.items() for name in names)
@@ -30919,7 +30919,7 @@ def files_that_lead_to_terraform(side: Snapshot) -> set[str]:
             is_near = is_there or place in (whole.top, os.path.dirname(caller))
             return is_near and RUNNERS[name.lower()] in words[caller]
         return is_there if name.startswith("action.") else name.lower() in words[caller]
-    # 1. It runs Terraform, is named as if it did, or calls a file that does.
+    # 1. A file reaches one if it runs Terraform, is named as if it did, or calls a file that does.
     found = [path for path, text in texts.items() if RUNS_TERRAFORM.search(text)
              or re.search(r"(?i)apply|plan|deploy|infra|terraform", os.path.basename(path))]
     rest = texts.keys() - found
@@ -30934,7 +30934,7 @@ def files_that_lead_to_terraform(side: Snapshot) -> set[str]:
             place in above for place in islice(directories_above(path), 1 if "/.env" in path else 2))
         if is_read or is_settings or os.path.dirname(path) in whole.stacks:
             found.append(path)
-    return {*found}
+    return texts.keys() - found
 
 
 class PipelineEdits:
@@ -31051,9 +31051,9 @@ class PipelineEdits:
 
     def is_pipeline(self, path: str) -> bool:
         """Return False for a script of the application, whose variables reach no stack."""
-        is_script = PIPELINE_FILES.search(f"/{os.path.relpath(path, self.new.root)}")
-        return not is_script or path in files_that_lead_to_terraform(self.new) or (
-            self.binder.in_old(path) in files_that_lead_to_terraform(self.old))
+        sides = (self.new, path), (self.old, self.binder.in_old(path))
+        return any(side.disk.exists(file) and file not in scripts_apart_from_terraform(side)
+                   for side, file in sides)
 
     def takers_of(self, path: str, name: str) -> list[tuple[str, str]]:
         """Return the stacks and the variables for which the lines of a file may set a name."""

@@ -1,6 +1,7 @@
 """The check: everyday edits pass, while their dangerous twins are still stopped."""
 from native import block
 from stacks.test_effects_of_edits import Effects, bucket
+from stacks.test_ways_out import STAGE, Following
 
 
 class ADataSourceThatReadsAChangedFile(Effects):
@@ -46,3 +47,10 @@ class AScript(Effects):
                                      ("../ci/run.sh", "terraform apply", "risk"), ("", ". tools/a.sh; tofu apply", "risk")):
             files = {"tools/a.sh": f"PREFIX=«a¦b»\n{more}\n", "ci/run.sh": other}
             self.assertEqual(verdict, self.verdict(block('variable "prefix"') + bucket("var.prefix"), files), files)
+
+
+class AScriptThatWeHaveNotSearched(Following):
+
+    def test_it_counts_as_the_pipeline(self):
+        texts = {"app/main.tf": STAGE + bucket("var.stage"), "node_modules/a.sh": "STAGE=«a¦b»\nterraform apply\n"}
+        self.assertEqual("risk", self.change(texts)["verdict"])
