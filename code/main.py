@@ -13230,6 +13230,16 @@ def drop_updates_of_marks(plan: Plan) -> None:
     plan.steps = None
 
 
+def as_shown_by_1_7_0(plan: Plan) -> Plan:
+    """Return a copy of an older plan for its checksum. Up to 1.7.0, no pet had a hidden id."""
+    from copy import copy
+    shown = copy(plan)
+    # In the text of a plan, the type of a change decides only what is hidden.
+    shown.changes = [change._replace(type="") if change.type == "random_pet" else change
+                     for change in plan.changes]
+    return shown
+
+
 # --- recovery -------------------------------------------------------------------------
 # If a run is killed, its state is rebuilt from the journal and from the files it was writing.
 
@@ -37133,15 +37143,15 @@ def load_plan(context: Setting, name: str) -> Plan:
             raise MinigraphError("The plan could not read this data source", "Make a new plan.")
         return dict(saved["reads"][address])
     stack = plannable(restored_configuration(saved, context.directory or "."))
-    is_ours = is_of_our_types if data.startswith(PLAN_START) else was_ours_in_1_7_0
-    state = read_state(saved["state"], name, is_ours)
+    is_older = not data.startswith(PLAN_START)
+    state = read_state(saved["state"], name, was_ours_in_1_7_0 if is_older else is_of_our_types)
     files = PlanFiles(context.directory)
     files.answers = {tuple(question): found for question, found in saved["answers"]}
     plan = complete_plan(stack, state, PlanOptions(**saved["options"]), read, files)
-    if not data.startswith(PLAN_START):
+    if is_older:
         drop_updates_of_marks(plan)
     plan.timestamp = saved["timestamp"]
-    if not does_as_saved(plan, saved):
+    if not does_as_saved(as_shown_by_1_7_0(plan) if is_older else plan, saved):
         raise StateError("Saved plan is out of date",
                          f"{name} no longer produces the changes it showed. Make a new plan.")
     return plan

@@ -73,6 +73,12 @@ class Stored(InStack):
                 self.assertIn("Apply complete!", self.done("apply", file))
                 self.assertIn("Saved the plan", self.done("plan", f"-out={file}"))
 
+    def test_a_plan_that_showed_the_id_of_a_secret_pet_applies_and_hides_it(self) -> None:
+        self.lay_out("7fcf6bf planned with a secret")
+        told = self.done("show", "saved.plan") + self.done("apply", "saved.plan")
+        self.assertIn("1 added, 0 changed, 1 destroyed", told)
+        self.assertNotIn("walnut", told)
+
     def test_a_plan_that_left_objects_with_keys_alone_still_does(self) -> None:
         """Its state also has nulls without a type, which must replace nothing."""
         self.lay_out("7fcf6bf planned")
