@@ -346,6 +346,11 @@ def stand_ins() -> tuple[dict[str, str], dict[str, HiddenKey]]:
     return {}, {}
 
 
+def escaped_for_template(text: str) -> str:
+    """Return a text as a template has to spell it, so that "${" and "%{" start no code."""
+    return text.replace("${", "$${").replace("%{", "%%{")
+
+
 def key_text(key: Any) -> str:
     """Format an instance key as a plan does: [0] or ["a"]. If the key is None, return ""."""
     if key is SOME_KEY:
@@ -356,7 +361,7 @@ def key_text(key: Any) -> str:
         shown, meant = stand_ins()
         meant[shown.setdefault(key, f"(sensitive key {len(shown) + 1})")] = key
         key = shown[key]
-    text = key.translate(KEY_ESCAPES).replace("${", "$${").replace("%{", "%%{")
+    text = escaped_for_template(key.translate(KEY_ESCAPES))
     for sign in () if text.isprintable() else set(text):
         if not sign.isprintable():
             code = ord(sign)
@@ -8640,6 +8645,11 @@ def is_data(address: str) -> bool:
     return "data." in address and module_of(address)[1].startswith("data.")
 
 
+def is_object_node(node: str) -> bool:
+    """Return whether a node is a managed resource."""
+    return is_resource(node) and not is_data(node)
+
+
 def resource_graph(deps: Deps, others: Iterable[str] = ()) -> Deps:
     """Reduce a graph to its resources and ``others``, keeping the order between them."""
     return contract(deps, set(filter(is_resource, deps)).union(others))
@@ -14404,8 +14414,7 @@ def shown_value(value: Value) -> Value:
     if "references" in value:
         return f"${{{UNSHOWN}({', '.join(whole_references(value['references']))})}}"
     if "constant_value" in value:
-        return with_texts(value["constant_value"],  # "${" in a constant is plain text
-                          lambda text: text.replace("${", "$${").replace("%{", "%%{"))
+        return with_texts(value["constant_value"], escaped_for_template)
     return {name: shown_value(item) for name, item in value.items()}
 
 
@@ -15119,7 +15128,8 @@ def real_graph(plan: RealPlan, config: PlannedConfig) -> StepGraph:
         other = real_graph(without_flags(plan, plan.unsure_flags), config)
         graph = graph._replace(unsure_loop=other.unsure_loop or sorted(
             other.steps.keys() & (find_cycle(other.deps) or ())))
-    graph.notes.extend([unsure_loop_text(graph.unsure_loop)] if graph.unsure_loop else [])
+    if graph.unsure_loop:
+        graph.notes.append(unsure_loop_text(graph.unsure_loop))
     graph.notes.extend(notes_on(plan))
     return targeted(graph, plan.targets, configured) if plan.targets else graph
 
@@ -15394,7 +15404,7 @@ def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPl
     changes = [with_hidden_name(each, root) for each in plan.changes]
     for names in instances_of(root).values():
         for name in names if isinstance(names, list) else ():
-            if name not in listed and is_resource(name) and not is_data(name):
+            if name not in listed and is_object_node(name):
                 known = plan.objects.get(name, Recorded()).attributes
                 changes.append(Planned(read_address(name), Action.NO_OP, before=known, after=known))
     deps, _ = shared_graph(config)
@@ -20020,7 +20030,7 @@ class WorstCase:
         """Return whether a node may hold something, or may hand a value to another stack."""
         if node in shared_graph(self.forecast.new.config)[1].missing or node.startswith("output."):
             return True
-        kind = read_address(node).kind if is_resource(node) and not is_data(node) else ""
+        kind = read_address(node).kind if is_object_node(node) else ""
         return bool(kind) and ("data" in type_row(kind) or may_hold_data(kind))
 
     def stakes_of(self, *blocks: str) -> tuple[str, ...]:
@@ -21085,7 +21095,7 @@ def edits_in_input(side: ForecastInstance, other: ForecastInstance,
     def as_written(root: ForecastInstance) -> Body:
         block = root.config.blocks.get(variable.address)
         value = wholly_unmarked(root.value_of(block)) if block else None
-        return {"default": with_texts(value, lambda text: re.sub(r"([$%])\{", r"\1\1{", text))}
+        return {"default": with_texts(value, escaped_for_template)}
     given = side.inputs.variables.get(variable.name)
     if not (given and given.source):
         return
@@ -21247,11 +21257,6 @@ class ProbeInstance(TracingInstance):
 def reach_of(config: Config, nodes: frozenset[str]) -> set[str]:
     """Return some nodes, and all that refers to them in any number of steps."""
     return reachable(users_in(config), *nodes) | nodes
-
-
-def is_object_node(node: str) -> bool:
-    """Return whether a node is a managed resource."""
-    return is_resource(node) and not is_data(node)
 
 
 @cached_for_one_command
@@ -23784,9 +23789,7 @@ class UnitFile(Evaluator):
 
     def in_parent_folders(self, name: str = UNIT, *fallback: str) -> str:
         """Return the result of find_in_parent_folders()."""
-        place = self.directory
-        while place != os.path.dirname(place):
-            place = os.path.dirname(place)
+        for place in directories_above(self.directory):
             path = path_in(place, name)
             self.unit.readable.note(path, Access.INCLUDE)  # it matters whether it is there
             if self.unit.disk.exists(path):
@@ -25020,7 +25023,7 @@ def started_get(program: str, release: Release, home: str, guard: Any) -> Any:
     arguments = "".join(f"  {name} = {encode_basestring(text)}\n"
                         for name, text in release._asdict().items() if text)
     with open(os.path.join(home, "main.tf"), "w", encoding="utf-8", errors="replace") as file:
-        file.write('module "m" {\n' + re.sub(r"([$%])\{", r"\1\1{", arguments) + "}\n")
+        file.write('module "m" {\n' + escaped_for_template(arguments) + "}\n")
     # These belong to the user's own stack and repository.
     own = ("TF_DATA_DIR", "TF_CLI_ARGS", "TF_WORKSPACE", "TF_LOG", "GIT_DIR", "GIT_WORK_TREE",
            "GIT_INDEX_FILE")
@@ -27405,7 +27408,7 @@ def blocks_to_paste(side: Snapshot, stacks: Sequence[str],
     It has to name all of them, because minigraph tries no others once a stack has any.
     """
     def written(value: Value) -> str:
-        return re.sub(r"([$%])\{", r"\1\1{", json.dumps(value))
+        return escaped_for_template(json.dumps(value))
 
     def env_line(env: Iterable[tuple[str, str]]) -> str:
         entries = (f"{key if key.isidentifier() else written(key)} = {written(value)}"
@@ -28926,7 +28929,7 @@ class SideLoader:
         calls |= {each.address for each in outcome.not_compared
                   if each.kind is OpenKind.MODULE_TO_FETCH}
         # What a module gets from another may stay as it is, which shows once that one is here.
-        needed_by = invert(shared_graph(sides.new)[0])
+        needed_by = users_in(sides.new)
         later = {node for call in calls for node in reachable(needed_by, call) if node != call}
         return (self.fetch(releases(calls - later)) or self.fetch(releases(calls))
                 or self.fetch(releases(outcome.feeders), is_needed=False))
@@ -29034,6 +29037,12 @@ class Outcome(NamedTuple):
     losers: frozenset[str] = frozenset()  # the blocks that lose something in the worst case
     forecast: Forecast | None = None
     own_plan: RealPlan = RealPlan([])  # as the forecast has it, without the doubts about the run
+
+    @property
+    def has_both_sides(self) -> bool:
+        """Whether it has a forecast for a stack that is neither new nor removed."""
+        forecast = self.forecast
+        return bool(forecast and forecast.old.config.sources and forecast.new.config.sources)
 
     @property
     def unsure_losses(self) -> tuple[str, ...]:
@@ -30298,9 +30307,8 @@ class EditLedger:
         """Return the edits of a run by their keys. One in a module is there for each call."""
         forecast = outcome.forecast
         if outcome.run not in self.found:
-            has_both = forecast and forecast.old.config.sources and forecast.new.config.sources
             edits = value_edits(forecast, changed_texts(outcome, forecast)) if (
-                forecast and has_both) else ()
+                forecast and outcome.has_both_sides) else ()
             distinct = {(each.key, each.nodes): each for each in edits}
             self.found[outcome.run] = grouped(distinct.values(), lambda each: each.key)
         return self.found[outcome.run]
@@ -30550,10 +30558,9 @@ def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
         forecast = outcome.forecast
         parts = list(outcome.not_compared)
         outputs = set(outcome.outputs)
-        has_both = forecast and forecast.old.config.sources and forecast.new.config.sources
         try:
             for way in other_ways_to_run(stack, outcome, forecast, ledger, shown) if (
-                    forecast and has_both and forecast.affected) else ():
+                    forecast and outcome.has_both_sides and forecast.affected) else ():
                 trial = way.outcome or tried(stack.loader, outcome, way.trial)
                 if is_impossible(way, trial):
                     continue
@@ -30832,7 +30839,7 @@ def holders_behind(config: Config, node: str) -> tuple[str, ...] | None:
     deps, causes = shared_graph(config)
     behind = sorted(reachable(invert(deps), node))
     kinds = {each: read_address(each).kind for each in behind
-             if is_resource(each) and not is_data(each)}
+             if is_object_node(each)}
     found = tuple(each for each, kind in kinds.items() if holds_data(kind) or may_hold_data(kind))
     leads_on = any(each in causes.missing or each.startswith("output.") for each in behind)
     return found or (None if leads_on else ())
@@ -31142,10 +31149,13 @@ def with_acceptance(revisions: Revisions, part: NotCompared,
                     stack: ComparedStack | None) -> NotCompared:
     """Return a risk with the reason for which the change accepts it, or else with a comment."""
     new = revisions.new
-    directory = next((each for each in new.stacks if new.name(each) == part.stack), new.top) if (
-        not stack) else stack.pair.stack
-    comments = stack.comments if stack else IgnoreComments(
-        load_config(directory, {"": {}}), None, place_of_stack(revisions, directory))
+    if stack:
+        directory = stack.pair.stack
+        comments = stack.comments
+    else:
+        directory = next((each for each in new.stacks if new.name(each) == part.stack), new.top)
+        comments = IgnoreComments(load_config(directory, {"": {}}), None,
+                                  place_of_stack(revisions, directory))
     is_file = part.stack == "." and any(is_inside(each, path_in(new.top, part.address))
                                         for each in part.files if part.address)
     address = "" if is_file else without_keys(part.address)
@@ -32262,7 +32272,7 @@ def is_a_destroy(apply: LoggedApply, graph: Deps) -> bool:
     logged = {without_keys(step.address) for step in apply.steps}
     failed = {without_keys(step.address) for step in apply.steps if step.end is None or step.failed}
     users = reachable(invert(graph), *failed) - logged
-    return not any(is_resource(node) and not is_data(node) for node in users)
+    return not any(is_object_node(node) for node in users)
 
 
 def with_logged_modules(graph: Deps, missing: Collection[str], log: str) -> Deps:
@@ -32856,7 +32866,7 @@ def planned_in_log(timings: Timings, text: str, graph: Deps) -> tuple[dict[str, 
         return listed, True
     blocks = set(map(without_keys, changed))  # we assume that every resource was planned
     return {node: "delete" if timings.is_destroy else "create" for node in graph
-            if is_resource(node) and not is_data(node) and node not in blocks}, False
+            if is_object_node(node) and node not in blocks}, False
 
 
 def what_is_left(apply: LoggedApply, timings: Timings, text: str,
