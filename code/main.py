@@ -3356,9 +3356,9 @@ def same(left: Value, right: Value) -> bool:
     return isinstance(left, list) and isinstance(right, list) and all(map(same, left, right))
 
 
-# These words before "key" name a column, a path or a public thing. Any other key may open a door.
+# These words before "key" name a column, a path or a public thing. Any other key may be a secret.
 PLAIN_KEYS = "hash range partition sort row cache tag topology s3 object state kms crypto public"
-# The one idea of what announces a secret, in a name and inside a text.
+# These words announce a secret, both in a name and inside a text.
 SECRET_WORD = "(?:{})".format("|".join([
     "passw(?:ord|d)?|passphrase|secret|token|credentials?|_sensitive|plaintext",
     "(?:private|shared|access|api)[_-]?key",
@@ -10885,7 +10885,7 @@ class Uncomputable(ConfigError):
 
 
 class EngineModule(ModuleInstance):
-    """One instance of a module in a plan or an apply. It differs from that of the questions so:
+    """One instance of a module in a plan or an apply. It differs from its base in three ways:
 
     1. An object has the attributes that were planned or applied so far.
     2. A value is unknown only if the apply is going to tell it.
@@ -11723,7 +11723,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     plan.warnings += plan_warnings(plan)
     if options.mode == "destroy":
         plan_destroy(plan)
-    listed = {change.address for change in plan.changes}  # a data source that was read is not
+    listed = {change.address for change in plan.changes}  # this lacks what is read already
     plan.moves = {new: old for new, old in plan.moves.items() if new in listed or not is_data(new)}
     if not plan.partial:
         plan.outputs += [
@@ -15073,7 +15073,7 @@ def planned_inputs(plan: RealPlan, directory: str) -> Inputs:
     return inputs
 
 
-@cached_for_one_command  # each trial of a run has the same
+@cached_for_one_command  # all trials of a run share one configuration
 def planned_configuration(config: Config, tool: Tool = ANY_TOOL) -> PlannedConfig:
     """Return the graph of a configuration, with extra nodes for instances such as aws_x.y[0]."""
     deps, causes = shared_graph(config)
@@ -23266,7 +23266,7 @@ def limit_meant_by(word: str) -> str:
 def limits_and_reason_in(text: str) -> tuple[dict[str, list[str]], str]:
     """Split the text of a comment. A limit that we took for its reason would accept too much, so:
 
-    1. A limit counts wherever it stands, also if it is misspelt.
+    1. A limit counts wherever it stands, even if it is misspelt.
     2. Before the reason, it may have a colon. Any other WORD=VALUE there accepts nothing.
     """
     limits: dict[str, list[str]] = {}
@@ -32752,7 +32752,7 @@ def kind_of_error(text: str, action: str) -> FailureKind:
 
 
 def may_order_help(kind: FailureKind | None, error: str) -> bool:
-    """Return whether an edge might avoid an error. None empties a bucket that others have filled."""
+    """Return whether another order might avoid an error. It cannot help with a full bucket."""
     is_full = error_pattern("(bucket|repository).{0,60}not empty|containing objects").search(error)
     return bool(kind and kind.is_about_order and not is_full)
 
@@ -33335,7 +33335,7 @@ def expression_form(config: Config, block: Block, name: str) -> Document:
 
 
 def arguments_form(config: Config, block: Block) -> Document:
-    """Return the arguments of a resource or a module call, for the same."""
+    """Return the arguments of a resource or a module call, as a JSON plan has them."""
     explicit = [use.reference.target for use in config.uses[block.address] if use.explicit]
     others = RESERVED if block.kind == "module" else META_ARGUMENTS
     return {
@@ -34302,7 +34302,7 @@ def used_items(used: InputsUsed) -> list[str]:
 
 
 def accepted_items(used: InputsUsed, whole: bool) -> dict[str, list[str]]:
-    """Return a line for what each reason accepts in each environment, by title. None is cut."""
+    """Return a line for what each reason accepts in each environment, grouped by title."""
     found: dict[str, list[str]] = {}
     for (reason, stack, name, rule), items in grouped(used.accepted, lambda each: each[1:]).items():
         names = [*dict.fromkeys(each.address or "all" for each in items)]
@@ -38015,7 +38015,7 @@ class Checked(NamedTuple):
 
     stacks: list[tuple[str, Callable[[], Config]]]  # each root module's directory and its loader
     orders: list[tuple[str, StackOrder]]  # the directories above stacks, with their order
-    loops: list[Diagnostic]  # those between units that hold a unit which is asked about by itself
+    loops: list[Diagnostic]  # the loops through each unit that the command line names
 
     @property
     def facts(self) -> Document:
