@@ -6268,6 +6268,45 @@ def parsed_settings(data: bytes, path: str) -> Settings:
         return Settings({}, text, SyntaxProblem(0, "Nested too deeply"))
 
 
+@cached_for_one_command  # a pipe can be read only once
+def piped_bytes(path: str) -> bytes | None:
+    """Return all that comes through a pipe, or None if the path leads to something else."""
+    import pathlib
+    file = pathlib.Path(path)
+    return file.read_bytes() if file.is_fifo() else None
+
+
+def read_named_variables(disk: Disk, path: str) -> Settings:
+    """Read the file of a -var-file. It may be a pipe, and git does not have to know it."""
+    try:
+        data = piped_bytes(os.path.abspath(path))
+        if data is None:
+            data = (disk if disk.exists(path) else DISK).read(path)
+    except (OSError, ValueError):
+        return read_settings(DISK, path)  # this says why it cannot be read
+    # As in addVarsFromFile of OpenTofu, the content tells the syntax if the name does not.
+    looks_like_json = data.lstrip().startswith(b"{") and not path.endswith((".json", ".tfvars"))
+    return parsed_settings(data, f"{path}.json" if looks_like_json else path)
+
+
+def misformed_variable(name: str, written: Value) -> str:
+    """Return why an entry in a file of variables gives no value, or "" if it gives one."""
+    is_declaration = name == "variable" and type(written) in (NestedBlocks, dict)
+    if is_declaration:
+        return "This file gives values, and cannot declare a variable. Write NAME = VALUE"
+    if isinstance(written, NestedBlocks):
+        return f'"{name}" is written as a block. Write {name} = {{ ... }}'
+    if isinstance(written, Repeated):
+        return f'"{name}" is set twice'
+    return f'A key in "{name}" is set twice' if repeats_a_key(written) else ""
+
+
+def repeats_a_key(written: Value) -> bool:
+    """Return whether a value from a JSON file has an object with the same key twice."""
+    is_from_json = type(written) in (dict, list)
+    return is_from_json and any(type(part) is Repeated for _, part in written_parts(written))
+
+
 @cached_for_one_command
 def values_by_text() -> dict[str, Document]:
     """Return the values in the files of variables read so far, as many stacks share such files."""
@@ -6373,19 +6412,23 @@ class Inputs:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
         path = os.path.join(self.directory, name)
         self.files.note(os.path.abspath(path), Access.VARIABLES)
-        is_only_here = name in self.chosen and not self.disk.exists(path)
-        body, text, problem = read_settings(DISK if is_only_here else self.disk, path)
+        read = read_named_variables if name in self.chosen else read_settings
+        body, text, problem = read(self.disk, path)
         self.sources[name] = text
         file = Block(name, "file", body, Spot(name))
-        known = body if problem or name.endswith(".json") else values_by_text().get(text)
+        known = values_by_text().get(text) if isinstance(body, WrittenBody) else body
         if known is None:
             known = {key: constant_value(written) for key, written in body.items()}
             values_by_text()[text] = known
         for key, value in known.items():
-            self.variables[key] = Given(value, name, False, file)
-            if value is UNKNOWN:
-                problem = SyntaxProblem(spot_inside(file, (key,)).at, f'"{key}" must be a valid'
-                                        " value, without references or function calls")
+            fault = misformed_variable(key, body[key])
+            if value is UNKNOWN and not fault:
+                fault = f'"{key}" must be a valid value, without references or function calls'
+            if fault:
+                steps = (key, 1) if isinstance(body[key], Repeated) else (key,)
+                problem = SyntaxProblem(position_of(spot_inside(file, steps), text), fault)
+            if key != "//":  # that is a comment in JSON
+                self.variables[key] = Given(value, name, False, file)
         if problem:
             line = f":{place_of(Spot(name, problem.position), text).line}" if text else ""
             if self.disk.exists(path) or name in self.chosen:  # a link may wait for a private file
@@ -6450,9 +6493,9 @@ def variable_files_above(disk: Disk, above: str) -> list[str]:
 def constant_value(written: Value) -> Value:
     """Return a value that must not use names or functions, or UNKNOWN if it is no such value."""
     nodes = nodes_in(tree_of(written))
-    has_loop = any(node.kind == "for" for node in nodes)
-    if any(node.kind in ("call", "invalid") or node.kind == "reference" and not has_loop
-           for node in nodes):
+    of_loops = {name for node in nodes if node.kind == "for" for name in node.value[:2]}
+    names = {node.value.whole[0] for node in nodes if node.kind == "reference"}
+    if names - of_loops or any(node.kind in ("call", "invalid") for node in nodes):
         return UNKNOWN
     return value_or_unknown("a value", partial(Evaluator(work=Work(MAX_STEPS)).evaluate, written))
 
@@ -10786,6 +10829,17 @@ def check_values(config: Config) -> list[Diagnostic]:
     return found
 
 
+def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> list[Diagnostic]:
+    """Return the warnings about a configuration. If it has errors, raise them instead."""
+    cycle = cycle_error(config, deps, causes)
+    if cycle:
+        raise cycle
+    found = check_config(config, causes, values)
+    if errors_among(found):
+        raise ConfigError(errors_among(found))
+    return found
+
+
 def check_config(config: Config, causes: Causes, values: bool = True) -> list[Diagnostic]:
     """Return the errors and warnings in all modules. With ``values``, also check values."""
     found = []
@@ -10797,17 +10851,6 @@ def check_config(config: Config, causes: Causes, values: bool = True) -> list[Di
             found += [item for item in check_values(module)
                       if item.spot not in known] if values else []
     return placed(found, config.sources)
-
-
-def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> list[Diagnostic]:
-    """Return the warnings about a configuration. If it has errors, raise them instead."""
-    cycle = cycle_error(config, deps, causes)
-    if cycle:
-        raise cycle
-    found = check_config(config, causes, values)
-    if errors_among(found):
-        raise ConfigError(errors_among(found))
-    return found
 
 
 # --- what a plan reads ----------------------------------------------------------------
@@ -36906,9 +36949,8 @@ def piped_or_saved(context: Setting, name: str) -> bytes:
     """Return the content of a plan or a log. It may come through a pipe, and "-" is stdin."""
     if name == "-":
         return sys.stdin.buffer.read()
-    import pathlib
-    path = pathlib.Path(context.path(name))
-    return path.read_bytes() if path.is_fifo() else read_bytes(context.path(name))
+    piped = piped_bytes(context.path(name))
+    return read_bytes(context.path(name)) if piped is None else piped
 
 
 def refuse_to_write(path: str) -> None:
