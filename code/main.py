@@ -40,6 +40,7 @@ Contents (search for the name of a section; each uses only what stands above it,
            pictures for browsers · checking names · moved blocks · findings and their places
   PLAN     schemas · state · the four types in a configuration · what minigraph plans itself ·
            checking values · what a plan reads · the evaluator of the engine ·
+           the words of the engine · validating a stack of the four types ·
            the change of one object · from blocks to objects · planning · the apply graph
   RUN      the walk · providers · the state file and its lock · the journal ·
            what earlier releases wrote · recovery · applying
@@ -90,7 +91,7 @@ import operator
 import re
 import time
 from collections import Counter
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from decimal import Context, Decimal, DecimalException
 from enum import Enum, IntEnum, auto
 from functools import cache, cached_property, lru_cache, partial, reduce
@@ -2879,6 +2880,11 @@ class InvalidValue(ConfigError):
 
     origin: Origin | None = None  # set if the fault is in a data file or a template
     node: Expression | None = None  # the innermost expression that has failed
+    argument = 0  # if that is a call, the number of the argument at fault, counted from 1
+
+
+class UnfitCall(InvalidValue):
+    """The number or the types of some arguments do not fit a function, whatever their values."""
 
 
 class UnreadableFile(InvalidValue):
@@ -2893,10 +2899,25 @@ class NotComputed(ValueError):
     """A corner of the language that minigraph lacks. The value becomes unknown, not an error."""
 
 
-def require(holds: object, what: str) -> None:
-    """Raise InvalidValue unless a condition holds. ``what`` says what would be right."""
+def require(holds: object, what: str, argument: int = 0) -> None:
+    """Raise InvalidValue unless a condition holds. ``what`` says what would be right.
+
+    In a function with several arguments, ``argument`` is the number of the one at fault.
+    """
     if not holds:
-        raise InvalidValue("Unsuitable value", f"{what} is required")
+        error = InvalidValue("Unsuitable value", f"{what} is required")
+        error.argument = argument
+        raise error
+
+
+@contextmanager
+def argument_at_fault(number: int) -> Iterator[None]:
+    """Blame one argument of a function for each InvalidValue that is raised inside."""
+    try:
+        yield
+    except InvalidValue as error:
+        error.argument = number
+        raise
 
 
 def check_size(size: int) -> None:
@@ -3691,13 +3712,20 @@ def encode_json(value: Value) -> str:
     return "null" if value is None else str(convert(value, STRING))
 
 
+def kind_in_words(sample: Value) -> str:
+    """Return what an error calls the type of a value, such as "a set"."""
+    kind = type_of(sample)
+    word = kind if isinstance(kind, str) else kind[0]
+    return {"object": "an object", "tuple": "a list", "dynamic": "null"}.get(word, f"a {word}")
+
+
 def describe(value: Value) -> str:
     """Return how an error message describes a value, such as "a list of length 2"."""
     if isinstance(value, list):
         return f"a list of length {len(value)}"
     if isinstance(value, dict):
         return f"an object with the keys {some(list(value))}" if value else "an empty object"
-    return encode_json(value)
+    return kind_in_words(value) if isinstance(value, Unknown) else encode_json(value)
 
 
 class MissingElement(InvalidValue):
@@ -3804,6 +3832,8 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
             elif operation_of(value) == "?" and written_part(sample, (step,))[1]:
                 value = in_doubt(value)
                 sample = None
+            elif type(sample) in TYPES:
+                raise MissingElement(value, step, text)
             elif sample is not None:
                 sample = sample_of(follow(sample, [step], text))
             value = unknown_from("index", [value, step])
@@ -3983,15 +4013,16 @@ def formatted(pattern: str, *values: Value) -> Value:
             raise NotComputed
         position = int(index or position + 1)
         used = max(used, position)
-        require(position <= len(values), "one more argument")
+        require(position <= len(values), "an argument for each of its verbs", 1)
         value = values[position - 1]
         check_size((int(width or 0) + int((precision or ".0")[1:])) * (len(pieces) + 1))
         if is_known(value):
-            pieces.append(formatted_value(value, flags, int(width or 0), precision or "", verb))
+            with argument_at_fault(position + 1):
+                pieces.append(formatted_value(value, flags, int(width or 0), precision or "", verb))
         else:
             is_plain = match[0] in ("%s", "%v") and isinstance(value, Unknown)
             pieces.append(value if is_plain else unknown_from(match[0], [value]))
-    require(used == len(values), "a verb for each argument")
+    require(used == len(values), "a verb for each further argument", 1)
     text = joined_text(pieces)
     if isinstance(text, Unknown):  # the real tools look no further than the first verb
         text.prefix = re.sub(r"[^\W_]\Z", "", pattern.partition("%")[0])
@@ -4073,7 +4104,7 @@ def pattern_matches(pattern: str, text: str, most_ways: float) -> "list[re.Match
     outline = "".join(piece[0] for piece in pieces)  # without the content of classes and escapes
     flags = "".join(piece for piece in pieces if piece.startswith("(?") and "<" not in piece)
     looks_around = "(?" in pieces and re.search(r"\(\?<?[=!]", pattern)
-    require(not looks_around, "a pattern that looks neither ahead nor back")
+    require(not looks_around, "a pattern that looks neither ahead nor back", 1)
     repeats = sum(map(outline.count, "*+{"))
     ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
     ways <<= outline.count(")") if "|" in outline else 0
@@ -4110,7 +4141,7 @@ def pattern_results(pattern: str, text: str, most_ways: float = MAX_BACKTRACKING
     """Return the result of regexall()."""
     found = []
     for match in pattern_matches(pattern, text, most_ways):
-        require(len(match.groupdict()) in (0, len(match.groups())), "a name for each group")
+        require(len(match.groupdict()) in (0, len(match.groups())), "a name for each group", 1)
         found.append(match.groupdict() or list(match.groups()) or match[0])
     return convert(found, collection_type(ListValue, ANY)) if "(" in pattern else ListValue(found)
 
@@ -4118,7 +4149,7 @@ def pattern_results(pattern: str, text: str, most_ways: float = MAX_BACKTRACKING
 def first_result(pattern: str, text: str, most_ways: float = MAX_BACKTRACKING) -> Value:
     """Return the result of regex()."""
     found = pattern_results(pattern, text, most_ways)
-    require(found, "a text that the pattern matches")
+    require(found, "a text that the pattern matches", 2)
     return found[0]
 
 
@@ -4453,7 +4484,7 @@ def parse_duration(text: str) -> float:
     return int(total) / 1e9
 
 
-def read_time(text: str) -> Value:
+def read_time(text: str, argument: int = 0) -> Value:
     """Return the datetime in a text of RFC 3339, or raise InvalidValue."""
     from datetime import datetime
     found = re.fullmatch(r"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[-+]\d\d:[0-5]\d)", text)
@@ -4461,7 +4492,7 @@ def read_time(text: str) -> Value:
         if found:
             whole, fraction, zone = found.groups("")
             return datetime.fromisoformat(f"{whole}.{fraction:0<6.6}{zone.replace('Z', '+00:00')}")
-    raise InvalidValue("Unsuitable value", 'a time such as "2026-01-31T12:00:00Z" is required')
+    require(False, 'a time such as "2026-01-31T12:00:00Z"', argument)
 
 
 def later_time(text: str, duration: str) -> str:
@@ -4470,21 +4501,20 @@ def later_time(text: str, duration: str) -> str:
     try:
         span = timedelta(seconds=parse_duration(re.sub("^[-+]", "", duration)))
     except ValueError:
-        raise InvalidValue("Unsuitable value",
-                           'a duration such as "24h" or "-1h30m" is required') from None
-    moment = read_time(text) + (-span if duration.startswith("-") else span)
+        require(False, 'a duration such as "24h" or "-1h30m"', 2)
+    moment = read_time(text, 1) + (-span if duration.startswith("-") else span)
     return str(moment.isoformat(timespec="seconds")).replace("+00:00", "Z")
 
 
 def compared_times(one: str, other: str) -> int:
     """Return the result of timecmp()."""
-    gap = (read_time(one) - read_time(other)).total_seconds()
+    gap = (read_time(one, 1) - read_time(other, 2)).total_seconds()
     return int(math.copysign(1, gap)) if gap else 0
 
 
 def formatted_date(pattern: str, text: str) -> str:
     """Return the result of formatdate(), following cty/function/stdlib/datetime.go."""
-    moment = read_time(text)
+    moment = read_time(text, 2)
     zone = moment.isoformat()[-6:]
     month = MONTHS[moment.month - 1]
     weekday = WEEKDAYS[moment.weekday()]
@@ -4540,20 +4570,32 @@ def functions_from(rows: Mapping[str, Callable[..., Value]]) -> dict[str, Functi
 def checked_arguments(function: Function, values: Sequence[Value]) -> Iterator[Value]:
     """Yield the arguments of a call, converted to what the function takes."""
     words = function.takes.split()
-    most = len(values) if function.takes.endswith("*") else len(words)
-    require(sum(map(str.isalpha, words)) <= len(values) <= most, "another number of arguments")
+    least = sum(map(str.isalpha, words))
+    most = max(least, len(values)) if function.takes.endswith("*") else len(words)
+    if not least <= len(values) <= most:
+        bound = "at least" if len(values) < least else "at most"
+        limit = counted(least if len(values) < least else most, "argument")
+        raise UnfitCall("Unsuitable value", f"it takes {bound} {limit}, and has got {len(values)}")
     for number, value in enumerate(values):
-        word = words[min(number, len(words) - 1)].rstrip("?*")
-        require(word == "nullable" or unmarked(value) is not None, "a value other than null")
-        if isinstance(value, Unknown):
-            kind = {"sequence": ANY_LIST, "map": ANY_MAP}.get(word, PARAMETERS[word])
-            require(may_convert(value.sample, kind), "another type")
-        else:
-            if word == "sequence":
-                require(isinstance(value, list) and not isinstance(value, SetValue), "a list")
-            require(word != "map" or isinstance(value, dict), "a map")
-            value = whole_value(value) if word == "whole" else convert(value, PARAMETERS[word])
-        yield value
+        try:
+            yield checked_argument(words[min(number, len(words) - 1)].rstrip("?*"), value)
+        except InvalidValue as error:
+            unfit = UnfitCall("Unsuitable value", error.diagnostics[0].detail)
+            unfit.argument = number + 1
+            raise unfit from None
+
+
+def checked_argument(word: str, value: Value) -> Value:
+    """Return one argument of a call as what a word of PARAMETERS stands for."""
+    require(word == "nullable" or unmarked(value) is not None, "a value other than null")
+    if isinstance(value, Unknown):
+        kind = {"sequence": ANY_LIST, "map": ANY_MAP}.get(word, PARAMETERS[word])
+        require(may_convert(value.sample, kind), kind_in_words(kind))
+        return value
+    if word == "sequence":
+        require(isinstance(value, list) and not isinstance(value, SetValue), "a list")
+    require(word != "map" or isinstance(value, dict), "a map")
+    return whole_value(value) if word == "whole" else convert(value, PARAMETERS[word])
 
 
 def without_nulls(items: Iterable[Value]) -> list[Value]:
@@ -4583,7 +4625,7 @@ def looked_up(table: Value, key: Value, *default: Value) -> Value:
     try:
         return follow(table, [key])
     except MissingElement:
-        require(default, "a default")
+        require(default, "a key that the map has, or else a default,", 2)
         return default[0]
 
 
@@ -4636,8 +4678,8 @@ def first_filled(*lists: Value) -> Value:
 def merged_maps(*tables: Value) -> Value:
     """Return the result of merge(), which is a map only if all arguments are maps of one type."""
     found: Document = {}
-    for table in map(unmarked, tables):
-        require(table is None or isinstance(table, dict), "a map")
+    for number, table in enumerate(map(unmarked, tables), 1):
+        require(table is None or isinstance(table, dict), "a map", number)
         found.update(table or {})
     samples = list(map(sample_of, tables))
     if not all(isinstance(sample, dict) or sample is None for sample in samples):
@@ -4686,7 +4728,7 @@ def list_from(table: Value, items: Iterable[Value], element: Value) -> Value:
 
 def element_at(items: Value, index: int) -> Value:
     """Return the result of element()."""
-    require(items, "a list that is not empty")
+    require(items, "a list that is not empty", 1)
     if index < 0:
         raise NotComputed  # the versions differ
     return items[index % len(items)]
@@ -4703,17 +4745,17 @@ def sliced(items: Value, start: Value, end: Value) -> Value:
     if not is_known([start, end]) or isinstance(items, Unknown) and items.origin.resource:
         return unknown_from("slice", [items, start, end], blamed=[
             each for each in (items, start, end) if isinstance(each, Unknown)]).but(refined=True)
-    require(0 <= start <= end, "an index inside the list")
+    require(0 <= start <= end, "an index from 0 to that of the end", 2)
     if isinstance(items, Unknown):
         check_size((end - start) * ELEMENT_SIZE)
         return LooseList(follow(items, [at]) for at in range(start, end))
-    require(end <= len(items), "an index inside the list")
+    require(end <= len(items), "an index inside the list", 3)
     return collection_like(items, items[start:end])
 
 
 def has_element(items: Value, wanted: Value) -> Value:
     """Return the result of contains()."""
-    require(isinstance(items, list), "a list")
+    require(isinstance(items, list), "a list", 1)
     if unmarked(wanted) is None:
         raise NotComputed
     if isinstance(wanted, str) and wanted in items:
@@ -4725,11 +4767,18 @@ def has_element(items: Value, wanted: Value) -> Value:
     return unknown_from("contains", [items, wanted], BOOL, results)
 
 
+def position_in(items: Value, wanted: Value) -> int:
+    """Return the result of index()."""
+    found = [at for at, item in enumerate(items) if are_equal(unmarked(item), wanted)]
+    require(found, "an element of the list", 2)
+    return found[0]
+
+
 def zipped(keys: Value, values: Value) -> Value:
     """Return the result of zipmap()."""
     if not is_known(keys):
         return unknown_from("zipmap", [keys, values], blamed=keys)
-    require(len(keys) == len(values), "one value for each key")
+    require(len(keys) == len(values), "one value for each key", 2)
     found = dict(zip(map(unmarked, without_nulls(keys)), values))
     if not is_known(list(found)):
         raise NotComputed
@@ -4754,7 +4803,10 @@ def number_range(*numbers: Value) -> Value:
 
 def set_product(*factors: Value) -> Value:
     """Return the result of setproduct(), which is a list if no argument is a set."""
-    lists = [convert(factor, ANY_LIST) for factor in factors]
+    lists = []
+    for number, factor in enumerate(factors, 1):
+        with argument_at_fault(number):
+            lists.append(convert(factor, ANY_LIST))
     check_size(math.prod(map(len, lists)) * len(lists) * ELEMENT_SIZE)
     form = SetValue if SetValue in map(type, factors) else ListValue
     return convert(list(map(list, product(*lists))),
@@ -4771,7 +4823,7 @@ def set_operation(combine: Callable[..., Value], *sets: Value) -> Value:
 
 def matching_keys(values: Value, keys: Value, wanted: Value) -> Value:
     """Return the result of matchkeys()."""
-    require(len(keys) == len(values), "one key for each value")
+    require(len(keys) == len(values), "one key for each value", 2)
     kind = common_type([keys, wanted])
     chosen = set(map(identity_of, convert(wanted, kind)))
     return collection_like(values, (value for value, key in zip(values, convert(keys, kind))
@@ -4789,7 +4841,7 @@ def transposed(table: Value) -> Value:
 
 def in_chunks(items: Value, size: int) -> Value:
     """Return the result of chunklist()."""
-    require(size >= 0, "a size that is not negative")
+    require(size >= 0, "a size that is not negative", 2)
     size = size or len(items) or 1
     return collection_like(collection_type(ListValue, collection_like(items, ())), (
         collection_like(items, items[start:start + size]) for start in range(0, len(items), size)))
@@ -4825,7 +4877,7 @@ def in_case(change: Callable[[str], str], text: str) -> str:
 
 def indented_text(width: int, text: str) -> str:
     """Return the result of indent()."""
-    require(width >= 0, "a width that is not negative")
+    require(width >= 0, "a width that is not negative", 1)
     check_size(width * (1 + text.count("\n")))
     return text.replace("\n", "\n" + " " * width)
 
@@ -4835,7 +4887,7 @@ def parsed_integer(text: Value, base: int) -> int:
     if not 2 <= base <= 36 or len(text) > 64:
         raise NotComputed
     digits = "0123456789abcdefghijklmnopqrstuvwxyz"[:base]
-    require(re.fullmatch(f"(?ai)[-+]?[{digits}]+", text), "a whole number")
+    require(re.fullmatch(f"(?ai)[-+]?[{digits}]+", text), "a whole number", 1)
     return int(text, base)
 
 
@@ -4859,11 +4911,11 @@ def logarithm_of(number: Value, base: Value) -> Value:
 def ip_network(prefix: str) -> Value:
     """Return the network that a prefix such as 10.0.0.0/16 names."""
     import ipaddress
-    require(re.fullmatch(r"[0-9a-fA-F:.]+/[0-9]+", prefix), "a CIDR prefix")
+    require(re.fullmatch(r"[0-9a-fA-F:.]+/[0-9]+", prefix), "a CIDR prefix", 1)
     try:
         return ipaddress.ip_network(prefix, strict=False)
     except ValueError:
-        require(re.search(r"\b0\d", prefix), "a CIDR prefix")  # only Python refuses leading zeros
+        require(re.search(r"\b0\d", prefix), "a CIDR prefix", 1)  # only Python refuses leading zeros
         raise
 
 
@@ -4894,7 +4946,8 @@ def subnet_of(prefix: str, bits: int, number: int) -> str:
     length = network.prefixlen + bits
     if min(bits, number) < 0:
         raise NotComputed
-    require(length <= network.max_prefixlen and number < 1 << bits, "a larger network")
+    require(length <= network.max_prefixlen, "a number of bits that the prefix has room for", 2)
+    require(number < 1 << bits, f"a number that fits into {counted(bits, 'bit')}", 3)
     return f"{network[number << network.max_prefixlen - length]}/{length}"
 
 
@@ -4903,9 +4956,10 @@ def subnets_of(prefix: str, *sizes: int) -> Value:
     found = ListValue()
     used = 0
     room = ip_network(prefix).num_addresses
-    for bits in sizes:
-        require(1 <= bits <= 32, "a number of bits from 1 to 32")
+    for argument, bits in enumerate(sizes, 2):
+        require(1 <= bits <= 32, "a number of bits from 1 to 32", argument)
         size = room >> bits
+        require(size and used + size <= room, "a subnet that the prefix has room for", argument)
         number = (used + size - 1) // size
         found.append(subnet_of(prefix, bits, number))
         used = (number + 1) * size
@@ -5540,6 +5594,7 @@ class Evaluator:
     """
 
     has_more_functions = False  # whether a function may exist that is not in FUNCTION_NAMES
+    knows_types = False  # whether the sample of an unknown value is sure to have its true type
     place_of_commands = "."  # where run_cmd() would run, seen from the stack
 
     def __init__(self, cwd: str = "", work: Work | None = None) -> None:
@@ -6011,8 +6066,11 @@ class Evaluator:
             return self.apply_once(name, values) if is_shared else self.apply(name, values)
         except InvalidValue as error:
             # The real tools may return an unknown before they notice, but not for a faulty file.
-            if unknowns_in(values) and not error.origin:
+            is_sure = error.origin or isinstance(error, UnfitCall) and self.knows_types
+            if unknowns_in(values) and not is_sure:
                 raise NotComputed from None
+            if not error.node and not error.origin:
+                name_argument(error, node, values)
             raise
 
     def apply_once(self, name: str, values: list[Value]) -> Value:
@@ -6160,6 +6218,21 @@ class Evaluator:
         error.origin = Origin(f"the template {file}", fault) if file else Origin(
             "a template", HAS_ERROR)  # the text may be a secret
         return error
+
+
+def name_argument(error: InvalidValue, call: Expression, values: Sequence[Value]) -> None:
+    """Make the error of a function say which of its arguments is wrong, if that is known."""
+    is_miscounted = isinstance(error, UnfitCall) and not error.argument
+    number = error.argument or int(len(values) == 1 and not is_miscounted)
+    if 0 < number <= len(values):
+        written = call.parts[min(number, len(call.parts)) - 1].text
+        which = f"argument {number}"
+        if len(call.parts) > 1:
+            which += f", {shortened(' '.join(written.split()), MOST_SHOWN)},"
+        found = kind_in_words(sample_of(values[number - 1]))
+        verdict = f"is {found}, but" if isinstance(error, UnfitCall) else "is wrong:"
+        first = error.diagnostics[0]
+        error.diagnostics = [first._replace(detail=f"{which} {verdict} {first.detail}")]
 
 
 def words_in(value: Value) -> set[str]:
@@ -11122,7 +11195,7 @@ class EngineModule(ModuleInstance):
         """Return the value of f(a, b). Only the engine knows each mark that the real tools have."""
         if node.value not in ("issensitive", "ephemeralasnull", "nonsensitive"):
             return super().compute_call(node, bound)
-        require(len(node.parts) == 1, "another number of arguments")
+        require(len(node.parts) == 1, "exactly one argument")
         value = self.compute(node.parts[0], bound)
         if node.value != "issensitive":
             is_opened = node.value == "nonsensitive" and isinstance(value, Sensitive)
@@ -11303,6 +11376,13 @@ def engine_root(config: Config, files: PlanFiles, cwd: str) -> EngineModule:
         workspace=files.answer("terraform.workspace", lambda: config.inputs.workspace or "default"))
     return root
 
+
+    def compute_call(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of f(a, b). That of a function which we lack is unknown."""
+        if node.value in ("list", "map"):
+            raise InvalidValue("Unsuitable value", f"this function is gone, so use to{node.value}()")
+        is_lacking = node.value not in FUNCTION_NAMES or LACKING_FUNCTION.fullmatch(node.value)
+        return Unknown() if is_lacking else super().compute_call(node, bound)
 
 # --- the change of one object ---------------------------------------------------------
 # prior {"input": 1}, arguments {"input": 2}  ->  Change("terraform_data.a", ..., "update", ...)
