@@ -5479,12 +5479,26 @@ class Work:
 
     def forget_unknowns(self) -> None:
         """Drop each value that is not wholly known, so that it is computed again when needed."""
+        shared = {id(value): value for value in map(unmarked, self.values.values())}
+        known = {key for key, value in shared.items() if is_known(value)}
         self.values = {key: value for key, value in self.values.items()
-                       if type(value) is not tuple and is_known(value)}  # a tuple is of a splat
+                       if type(value) is not tuple and id(unmarked(value)) in known}  # not a splat
 
     def go_through(self, value: Value) -> None:
         """Pay for an operation that looks at the whole of a value."""
         self.spend(self.contents(value).size // (4 * ELEMENT_SIZE))
+
+    def converted(self, value: Value, kind: Value) -> Value:
+        """Return a value as one of a type. All instances of a module that get it share the result."""
+        if isinstance(value, Sensitive):
+            return as_sensitive(self.converted(value.value, kind))
+        if kind is ANY or not isinstance(value, COLLECTIONS):
+            return convert(value, kind)
+        key = id(value), id(kind)
+        if key not in self.conversions:
+            self.go_through(value)
+            self.conversions[key] = convert(value, kind), value, kind
+        return self.conversions[key][0]
 
     def remembered(self, owner: object, name: str, compute: Computation) -> Value:
         """Return a named value, computing it only once. One that has an error is not known.
@@ -7140,6 +7154,14 @@ class ModuleInstance(Evaluator):
         return value_or_unknown(self.address_of(block, key) + steps_text(path),
                                 partial(self.argument, block, path, key))
 
+    def default_of(self, variable: Block) -> Value:
+        """Return the default of a variable."""
+        return self.argument(variable, ("default",))
+
+    def passed_value(self, call: Block, name: str, key: Value) -> Value:
+        """Return what a call passes to a variable in one instance of its module."""
+        return self.argument(call, (name,), key)
+
     def variable(self, block: Block) -> Value:
         """Return the value of a variable, converted to its type."""
         name = block.name
@@ -7147,11 +7169,10 @@ class ModuleInstance(Evaluator):
                                         Origin(self.address_of(block), NOT_GIVEN))
         if "default" in block.body:
             is_json = block.spot.file.endswith(".json")  # there, a default is not a template
-            value = default = block.body["default"] if is_json else (
-                self.argument(block, ("default",)))
+            value = default = block.body["default"] if is_json else self.default_of(block)
         if self.parent and self.call:
             if name in self.call.body:
-                value = self.parent.argument(self.call, (name,), self.key)
+                value = self.parent.passed_value(self.call, name, self.key)
         elif name in self.inputs.variables:
             value = given_value(self.inputs.variables[name], block)
         elif self.inputs.others:
@@ -7159,9 +7180,7 @@ class ModuleInstance(Evaluator):
                 "input", name, self.inputs.hidden, self.inputs.overridden.get(name), default))
         if not is_set(block, "nullable", True) and value is not default:
             value = or_default(value, default)
-        if "type" in block.body:
-            self.work.go_through(value)
-        return convert(value, declared_type(str(block.body.get("type", "any"))))
+        return self.work.converted(value, declared_type(str(block.body.get("type", "any"))))
 
     def has_default(self, block: Block) -> bool:
         """Return whether the value of a variable equals its default."""
@@ -11029,6 +11048,21 @@ class Uncomputable(ConfigError):
                          " it, use that tool for this stack, or write the value in another way.")
 
 
+def why_not_converted(error: Exception) -> str:
+    """Return the reason for which ``convert`` has failed."""
+    if isinstance(error, InvalidValue):
+        return error.diagnostics[0].detail
+    return "it has another type, or its elements do not have one type"
+
+
+@cached_for_one_command
+def varies_by_instance(config: Config, call: str, name: str) -> bool:
+    """Return whether an argument of a module call can have another value in each instance."""
+    return any(node.kind == "reference" and node.value.root in REPEATED_BY
+               or node.kind == "call" and node.value in ("uuid", *TEMPLATE_FUNCTIONS)
+               for node in nodes_in(tree_of(config.blocks[call].body[name])))
+
+
 class EngineModule(ModuleInstance):
     """One instance of a module in a plan or an apply. It differs from its base in three ways:
 
@@ -11271,8 +11305,7 @@ class EngineModule(ModuleInstance):
         try:
             value = super().variable(block)
         except (InvalidValue, NotComputed) as error:
-            wanted = error.diagnostics[0].detail if isinstance(error, InvalidValue) else (
-                "its elements need to have one type")
+            wanted = why_not_converted(error)
             raise ConfigError(Diagnostic(
                 f"Invalid value for {self.address_of(block)}",
                 f"The value does not fit the type of the variable: {wanted}.", spot)) from None
@@ -11288,6 +11321,20 @@ class EngineModule(ModuleInstance):
         else:
             detail = f"It needs {value.origin.told}."
         raise ConfigError(Diagnostic(f"No value for {self.address_of(block)}", detail, spot))
+
+    def default_of(self, variable: Block) -> Value:
+        """Return the default of a variable, which is computed once for all instances of a call."""
+        if not self.parent or not self.call:
+            return super().default_of(variable)
+        return self.parent.placed(f"{self.call.address}.{variable.address}'s default", self.call, (),
+                                  partial(super().default_of, variable))
+
+    def passed_value(self, call: Block, name: str, key: Value) -> Value:
+        """Return what a call passes to a variable. What is the same for all is computed once."""
+        if key is None or varies_by_instance(self.config, call.address, name):
+            return self.argument(call, (name,), key)
+        return self.placed(f"{call.address}'s {name}", call, (name,),
+                           partial(self.argument, call, (name,)))
 
     def source_of(self, variable: Block) -> str:
         """Return where a variable gets its value, such as "-var" or "main.tf:3"."""
