@@ -11424,6 +11424,63 @@ def engine_root(config: Config, files: PlanFiles, cwd: str) -> EngineModule:
     return root
 
 
+def local_backend_path(module: EngineModule) -> Value:
+    """Return the path that the local backend of a root module names, or None if it names none."""
+    config = module.config
+    backend = backend_block(config)
+    if not backend or backend.labels != ("local",):
+        return None
+    block = next(each for each in config.of_kind("terraform")
+                 if written_part(each.body, backend.path)[0] is backend.body)
+    found = {}
+    for name in ("path", "workspace_dir"):
+        path = (*backend.path, name)
+        value = found[name] = module.argument(block, path)
+        named = [node.value for node in nodes_in(tree_of(backend.body.get(name)))
+                 if node.kind == "reference"]
+        is_text = isinstance(value, str) and value or isinstance(value, Unknown)
+        if any(each.root not in ("var", "local") and declared(config, each) for each in named):
+            detail = "It is needed before any object, so it can use only variables and locals."
+        elif not is_text and unmarked(value) is not None:
+            detail = "It has to be a text that is neither empty nor sensitive."
+        else:
+            continue
+        raise module.error(block, path, f"Invalid {name} of the local backend", detail)
+    return unmarked(found["path"])
+
+
+def is_native(block: Block, path: Path = ()) -> bool:
+    """Return whether a part of a block is in native syntax. An override may be in the other."""
+    return not spot_inside(block, path).file.endswith(".json")
+
+
+def shape_flaws(block: Block, path: Path, inner_blocks: Collection[str] = ()) -> Flaws:
+    """Yield the blocks that are written as arguments at a path, and the other way round."""
+    for name, value in written_part(block.body, path)[0].items():
+        place = (*path, name)
+        if name in inner_blocks:
+            if not isinstance(value, NestedBlocks) and is_native(block, place):
+                yield place, "Unsupported argument", f'"{name}" is a block. Write it without "=".'
+        elif isinstance(value, NestedBlocks):
+            yield (place, "Unsupported block",
+                   f'"{name}" is an argument, not a block. Write "{name} = ...".')
+        elif isinstance(value, Repeated) and name != "//":
+            yield (*place, 1), "Duplicate argument", f'"{name}" is set twice.'
+
+
+def backend_flaws(block: Block) -> Flaws:
+    """Yield what is wrong with the form of the backend in a terraform block."""
+    backends = nested_blocks(block.body, "backend", 1)
+    if "backend" in block.body and not backends:
+        yield ("backend",), "Invalid backend", 'Give it one type, as in backend "local" { ... }.'
+    if backends and "cloud" in block.body:
+        yield ("cloud",), "Two backends", "A stack can have a backend or a cloud block, not both."
+    for labels, settings, path in backends:
+        if labels == ("local",):
+            yield from unexpected(settings, ["path", "workspace_dir", "//"], path)
+            yield from shape_flaws(block, path)
+
+
     def compute_call(self, node: Expression, bound: Bound) -> Value:
         """Return the value of f(a, b). That of a function which we lack is unknown."""
         if node.value in ("list", "map"):
@@ -13058,8 +13115,8 @@ def read_file(filename: str, runtime: Runtime) -> bytes:
         return file.read()
 
 
-def make_directories(path: str, mode: int) -> None:
-    """Make a directory and its missing parents; only new directories get the mode."""
+def make_directories(path: str, mode: int) -> list[str]:
+    """Make a directory and its missing parents. Only those get the mode, and are returned."""
     path = os.path.normpath(path)
     missing = []
     while path and not os.path.exists(path):
@@ -13067,6 +13124,7 @@ def make_directories(path: str, mode: int) -> None:
         path = os.path.dirname(path)
     for path in reversed(missing):
         os.mkdir(path, mode)
+    return missing[::-1]
 
 
 def content_of(attributes: Attributes, runtime: Runtime) -> bytes:
@@ -37043,8 +37101,10 @@ class Setting(NamedTuple):
         """Return the path of the state file."""
         if self.options.get("state"):
             return self.path(self.options["state"])
-        check_workspace(self.directory)
-        return self.path("terraform.tfstate")
+        if "state" not in self.kept:
+            check_workspace(self.directory)
+            self.kept["state"] = self.path(state_name_here(self))
+        return str(self.kept["state"])
 
     def output_path(self) -> str:
         """Return where to write the state: the file that -state-out names, or the state file."""
@@ -37107,6 +37167,106 @@ def configuration(context: Setting, needed: bool = False, advice: str = "",
     if (name or variables) and (problems := input_problems(root_instance(config))):
         raise ConfigError(problems)
     return config
+
+
+USUAL_STATE = "terraform.tfstate"
+
+
+def config_with_backend(context: Setting) -> Config | None:
+    """Return the configuration that says where the state is, or None if it surely says nothing."""
+    if "saved plan" in context.kept:  # it may have been made with other variables
+        return cast(Plan, context.kept["saved plan"]).stack.config
+    texts = read_directory(DISK, context.directory or ".", Config({})).values()
+    if not any("backend" in text or "cloud" in text for text in texts):
+        return None
+    config = load_stack(context.directory or ".", [("var-file", NO_FILE), *context.variables])
+    if config.incomplete and re.search(r"backend\W+local", config.own_text):
+        raise ConfigError(placed(config.problems, config.sources))
+    return config
+
+
+def initialised_path(directory: str) -> str:
+    """Return the path of the local backend as the init of a real tool has recorded it, or ""."""
+    data = os.path.join(directory, os.environ.get("TF_DATA_DIR") or ".terraform")
+    with suppress(OSError, *DAMAGE):
+        backend = json.loads(read_bytes(os.path.join(data, USUAL_STATE)))["backend"]
+        return str(backend["config"]["path"] or "") if backend["type"] == "local" else ""
+    return ""
+
+
+def named_state(context: Setting) -> str:
+    """Return the file in which the backend keeps the state. "init -backend-config" can name it."""
+    config = config_with_backend(context)
+    backend = backend_block(config) if config else None
+    if not config or not backend or backend.labels != ("local",):
+        return USUAL_STATE
+    # A word that we misread here would lead to another state, so even a question stops at it.
+    problems = [wrong(block, *flaw) for block in config.of_kind("terraform")
+                for flaw in backend_flaws(block)]
+    if "${" in str(backend.body.get("path")):
+        problems += input_problems(root_instance(config))
+    try:
+        path = local_backend_path(engine_root(config, PlanFiles(context.directory), os.getcwd()))
+    except ConfigError as error:
+        problems += error.diagnostics
+    if problems or not is_known(path):
+        raise StateError(placed(problems, config.sources) or Diagnostic(
+            "Invalid path of the local backend", f"It needs {path.origin.told}."))
+    return str(path or initialised_path(context.directory) or USUAL_STATE)
+
+
+def holds_state(path: str) -> bool:
+    """Return whether a file has a state, or the journal of an interrupted run has it."""
+    has_content = os.path.isfile(path) and os.path.getsize(path) > 0
+    return has_content or os.path.exists(beside(path, "journal"))
+
+
+def state_name_here(context: Setting) -> str:
+    """Return the name of the state file. Never start from nothing while a former one is there.
+
+    Releases up to 1.8.1 ignored the backend and wrote terraform.tfstate. And someone who edits the
+    path expects init to move the state, which ours does not do.
+    """
+    named = named_state(context)
+    place = context.path(named)
+    former = [name for name in (initialised_path(context.directory), USUAL_STATE)
+              if name and holds_state(context.path(name))
+              and os.path.realpath(context.path(name)) != os.path.realpath(place)]
+    if not former:
+        return named
+    old = context.path(former[0])
+    if holds_state(place):
+        summary = "There are two states"
+        detail = (f"minigraph uses {place}, as the configuration says, and leaves {old} alone. To"
+                  " see whether that has objects of its own, run:\n"
+                  f"  minigraph state list {shell_word(f'-state={old}')}")
+    else:
+        named = former[0]
+        summary = f"The state is still in {old}"
+        detail = (f"The configuration says {place}, where there is none, so minigraph goes on with"
+                  " the old file. " + way_to_move_state(old, place))
+    context.view.diagnostics([Diagnostic(summary, detail, severity="warning")])
+    return named
+
+
+def way_to_move_state(old: str, new: str) -> str:
+    """Return the advice on how to give a state file another place."""
+    if os.path.exists(beside(old, "journal")):
+        return "Do not move it before an apply has finished the run that was interrupted."
+    folder = os.path.dirname(new)
+    making = f"mkdir -p {shell_word(folder)} && " if folder and not os.path.isdir(folder) else ""
+    return f"To move it, run:\n  {making}mv {shell_word(old)} {shell_word(new)}"
+
+
+def warn_of_remote_state(context: Setting) -> None:
+    """Warn if a command on the state gets a local file, although the backend keeps it elsewhere."""
+    config = None if context.options.get("state") else config_with_backend(context)
+    backend = backend_block(config) if config else None
+    if backend and backend.labels != ("local",):
+        context.view.diagnostics([Diagnostic(
+            f'minigraph cannot reach the backend "{backend.labels[0]}"',
+            f"It looks only at {context.state_path()}. To ask about the real state, save the output"
+            ' of "tofu state pull", and pass that file.', severity="warning")])
 
 
 def warn_of_generated(view: View, units: Iterable[Unit | None]) -> None:
@@ -37237,11 +37397,20 @@ def present_state(context: Setting, path: str = "") -> State | None:
     return state if found or os.path.exists(path) else None
 
 
+def remove_if_empty(folder: str) -> None:
+    """Remove a directory, unless there is something in it."""
+    with suppress(OSError):
+        os.rmdir(folder)
+
+
 def open_state(context: Setting, operation: str = "OperationTypeApply") -> StateFile:
     """Return the state file that a command writes, open and locked."""
     options = context.options
     path = context.output_path()
     refuse_to_write(path)
+    if not (options["state"] or options.get("state-out")):  # the real tools make the folder too
+        for folder in make_directories(os.path.dirname(path), 0o755):
+            context.opened.callback(remove_if_empty, folder)
 
     def waiting() -> None:
         if not context.view.log:
@@ -37296,6 +37465,7 @@ def backup_path(context: Setting, timed: bool = False) -> str:
 
 def change_state(context: Setting, change: Callable[[State], str], timed: bool = False) -> int:
     """Lock the state, modify it with ``change``, save it, and print what ``change`` returned."""
+    warn_of_remote_state(context)
     with open_state(context) as file:
         state = load_state(context, file, settle=True)
         backup = backup_path(context, timed)
@@ -37446,8 +37616,8 @@ def load_plan(context: Setting, name: str) -> Plan:
 
 
 def current_plan(context: Setting, state: State) -> Plan:
-    """Load the saved plan to apply. Raise StateError if the state has changed since planning."""
-    plan = load_plan(context, context.arguments[0])
+    """Return the saved plan to apply. Raise StateError if the state has changed since planning."""
+    plan: Plan = context.kept["saved plan"]
     planned = plan.before_refresh
     if (planned.lineage, planned.serial) != (state.lineage, state.serial):
         raise StateError(
@@ -37988,6 +38158,8 @@ def cmd_show(context: Setting) -> int:
     if context.arguments and first_bytes(path).startswith(b"PK"):
         raise StateError(f"{path} was saved by terraform or tofu", 'Use "terraform show" to print'
                          ' the plan, or "minigraph why -plan=FILE" to explain its changes.')
+    if not context.arguments:
+        warn_of_remote_state(context)
     state = present_state(context, path)
     if not state and context.arguments:
         raise StateError(f"{path} cannot be shown", "There is no such file.")
@@ -38002,6 +38174,7 @@ def cmd_output(context: Setting) -> int:
     """Show the outputs, or the value of one."""
     view = context.view
     options = context.options
+    warn_of_remote_state(context)
     outputs = (present_state(context) or State()).outputs
     if options["raw"] and (options["json"] or not context.arguments):
         raise MinigraphError("-raw can print only a single output",
@@ -38061,6 +38234,7 @@ def no_such_object(address: str, known: Collection[str]) -> StateError:
 
 def objects_at(context: Setting) -> list[Document]:
     """Return the state objects named on the command line, or all of them if none is named."""
+    warn_of_remote_state(context)
     state = present_state(context)
     if not state:
         raise StateError("No state file was found", f"{context.state_path()} does not exist.")
@@ -38162,6 +38336,8 @@ def carry_out(context: Setting, operation: str) -> int:
             f'"minigraph {operation}" never asks for approval. Nothing was done. To preview the'
             ' changes, run "minigraph plan". To apply them, omit -auto-approve=false.')
     view.stop = stop
+    if context.arguments:  # the plan says where its state is
+        context.kept["saved plan"] = load_plan(context, context.arguments[0])
     with Signals(stop) as signals, open_state(context) as file:
         signals.file = file
         state = load_state(context, file, settle=True)
@@ -38317,11 +38493,19 @@ class Checked(NamedTuple):
 TRACE_START = b'{"displayTimeUnit"'
 
 
+def name_of_kept_times(context: Setting) -> str:
+    """Return the file beside the state in which the last apply has left its log."""
+    try:
+        return beside(os.path.relpath(context.state_path(), context.directory or "."), "timings")
+    except MinigraphError:  # then there is no such apply, but a log may still come through stdin
+        return beside(USUAL_STATE, "timings")
+
+
 def asked_log(context: Setting) -> str:
     """Return the log that the command line names, or else the last saved one, or else stdin."""
     import stat
     is_piped = stat.S_IFMT(os.fstat(0).st_mode) in (stat.S_IFIFO, stat.S_IFREG)
-    name = [*context.arguments, beside("terraform.tfstate", "timings")][0]
+    name = context.arguments[0] if context.arguments else name_of_kept_times(context)
     if not context.arguments and not os.path.exists(context.path(name)):
         name = "-"  # as in: terraform apply | minigraph timings
         if not is_piped:
@@ -39367,7 +39551,7 @@ def objects_in_state(context: Setting) -> list[str]:
     """Return the managed resources in the state. A graph shows them even if their block is gone."""
     try:
         state = present_state(context) or State()
-    except StateError:  # another workspace is selected, or the state is damaged
+    except MinigraphError:  # another workspace is selected, or the state or its path is damaged
         return []
     others = [without_keys(carried_address(entry)) for entry in state.foreign
               if entry["mode"] == "managed" and entry["instances"]]
