@@ -38294,6 +38294,38 @@ def show_plan(view: View, plan: Plan) -> None:
     view.diagnostics(plan.warnings + plan.errors)
 
 
+def cmd_init(context: Setting) -> int:
+    """Check that nothing has to be downloaded. Nothing is written."""
+    options = context.options
+    if options["from-module"]:
+        raise MinigraphError("-from-module is not supported", 'minigraph downloads nothing. Run'
+                             ' "tofu init" or "terraform init" with this option.')
+    config = configuration(context, is_run=True)
+    scopes = scopes_in(config)
+    if problems := [each for module in modules_of(scopes) for each in module.problems]:
+        raise ConfigError(placed(problems, config.sources))
+    beyond = [each for scope in scopes for each in outside(scope)]
+    missing = [each for each in beyond if each.what == "missing module"]
+    if missing and options["get"]:
+        raise ConfigError(placed([Diagnostic(
+            f"The files of {some([each.address for each in missing], 3)} are not here",
+            'minigraph downloads nothing. Run "tofu get" or "terraform get" to bring them. The'
+            ' source of a module in a folder here has to begin with "./" or "../".',
+            missing[0].spot)], config.sources))
+    if options["backend"] and not beyond:
+        if options["backend-config"] and backend_block(config):
+            raise MinigraphError("-backend-config is not supported", "minigraph's init writes"
+                                 " nothing, so the next command would use another state. Write the"
+                                 " path into the backend block.")
+        context.state_path()  # this warns if the state is in another file than the backend names
+    context.view.diagnostics(each._replace(severity="warning")
+                             for each in placed(refusals(beyond), config.sources))
+    following = "order" if beyond else "plan"
+    context.answer({"initialized": True}, "minigraph has its providers built in, so there is"
+                   f' nothing to install.\nGo on with "minigraph {following}".\n')
+    return 0
+
+
 def cmd_plan(context: Setting) -> int:
     """Show what apply would do."""
     view = context.view
@@ -38323,6 +38355,13 @@ def cmd_apply(context: Setting) -> int:
 def cmd_destroy(context: Setting) -> int:
     """Destroy all objects, dependents first."""
     return carry_out(context._replace(options={**context.options, "destroy": True}), "destroy")
+
+
+def cmd_refresh(context: Setting) -> int:
+    """Update the state to match the real objects, as apply -refresh-only does."""
+    options = {**context.options, "refresh-only": True, "refresh": True, "auto-approve": True,
+               "destroy": False, "replace": []}
+    return carry_out(context._replace(options=options), "apply")
 
 
 def carry_out(context: Setting, operation: str) -> int:
@@ -38431,6 +38470,33 @@ def cmd_state_rm(context: Setting) -> int:
     context.view.write(text_of(f"Would remove {address}" for address in addresses))
     return 0
 
+
+def new_addresses(state: State, move: Move) -> dict[str, str]:
+    """Return where "state mv" takes each object, or raise StateError if it cannot take them all."""
+    _, old, new = move
+    if old.kind != new.kind:
+        raise StateError(f"{old} cannot become {new}", "Both addresses have to name modules, or"
+                         " resources of one type. Nothing was changed.")
+    ours = [*{**state.objects, **state.deposed}]
+    others = [address for address, _, _ in objects_in({"resources": state.foreign})]
+    named = objects_named([str(old)], ours + others)
+    ends = {address: move.of(read_address(address)) for address in named}
+    taken = [address for address in ours + others if is_part(address, [str(new)])]
+    if foreign := sorted(ends.keys() & others):
+        detail = f"minigraph does not change {some(foreign, 3)}. Use tofu or terraform for this."
+    elif None in ends.values():
+        detail = f"It has count or for_each. Move one instance, or leave the key out of {new}."
+    elif taken:
+        detail = f"The state already has {some(taken, 3)}."
+    else:
+        return {address: str(end) for address, end in ends.items()}
+    raise StateError(f"{old} cannot become {new}", f"{detail} Nothing was changed.")
+
+
+def cmd_state_mv(context: Setting) -> int:
+    """Give an object, a resource or a module another address in the state."""
+    old, new = (read_address(typed_address(each)) for each in context.arguments)
+    move = Move((), old, new)
 
 def cmd_taint(context: Setting) -> int:
     """Mark an object to be replaced."""
@@ -39578,7 +39644,8 @@ EXAMPLES_OF_USE = {
     "diff": ["main... -environment=prod"],
     "order": ["aws_instance.app", "-since=main... -environment=prod"],
     "graph": ["-format=html > graph.html", "-since=main... -format=html > change.html"],
-    "plan": ["-out=next.plan"], "apply": ["-parallelism=1"],
+    "init": ["-input=false"], "plan": ["-out=next.plan"], "apply": ["-parallelism=1"],
+    "refresh": ["-target=local_file.config"], "state mv": ["random_pet.name random_pet.title"],
     "destroy": ["-target=random_pet.name"], "show": ["next.plan"], "output": ["-raw release"],
     "state list": ["random_pet.name"], "state show": ["random_pet.name"],
     "state rm": ["-dry-run random_pet.name"], "taint": ["random_pet.name"],
@@ -39620,19 +39687,22 @@ class Option(NamedTuple):
 OPTIONS = {
     "all": Option("Show everything: all names, all paths, minor findings"),
     "auto-approve": Option("Accepted for scripts; minigraph never asks", "=true", True, yes_or_no),
+    "backend": Option("Do not look where the state is", "=false", True, yes_or_no),
+    "backend-config": Option("Refused if there is a backend; write it there", "=TEXT", [], str),
     "backup": Option("Where to keep the old state; - for no backup", "=FILE", "", str),
     "compact-warnings": Option("Show only the first line of each warning"),
     "depth": Option("With -focus: at most N arrows away; all by default", "=N", 0, whole_number),
     "destroy": Option("Plan to destroy all objects"),
     "detailed-exitcode": Option("Exit with 2 if there are changes"),
     "draw-cycles": Option("Draw a graph even if it has loops, with their edges red"),
-    "dry-run": Option("Only show what would be removed from the state"),
+    "dry-run": Option("Only show what would happen to the state"),
     "environment": Option("Answer for this environment, such as prod", "=NAME", "", str),
     "exclude": Option("All except this and what needs it; can be repeated", "=ADDRESS", [], str),
     "fail-on": Option("Exit with 3 if what is not checked could lose something",
                       "=risk", "fail", failing_verdict),
     "focus": Option("Only what this needs and what needs it; can be repeated", "=ADDRESS", [], str),
     "format": Option("What to print: {}", "=FORMAT", "", str),
+    "from-module": Option("Refused; minigraph downloads nothing", "=SOURCE", "", str),
     "full": Option("Show every block and edge, also blocks without instances"),
     "get": Option("Fetch the modules that the change needs, with tofu"),
     "input": Option("Accepted for scripts; minigraph never asks", "=false", True, yes_or_no),
@@ -39650,7 +39720,7 @@ OPTIONS = {
     "refresh-only": Option("Only update the state to match the real objects"),
     "replace": Option("Replace this even if nothing changed; can be repeated", "=ADDRESS", [], str),
     "since": Option("Answer for what has changed since this git revision", "=REVISION", "", str),
-    "state": Option("The state file; terraform.tfstate by default", "=FILE", "", str),
+    "state": Option("The state file, in place of that of the backend", "=FILE", "", str),
     "state-out": Option("Write the new state there, and leave the old file alone",
                         "=FILE", "", str),
     "strict": Option("Exit with 3 for an incomplete answer without findings"),
@@ -39659,11 +39729,18 @@ OPTIONS = {
     "type": Option("Which graph, as in terraform: plan, plan-destroy, apply", "=TYPE", "", str),
     "var": Option("Set a variable of the root module; can be repeated", "=NAME=VALUE", [], str),
     "var-file": Option("Set variables from a .tfvars file; can be repeated", "=FILE", [], str)}
+NOTHING_TO_DO = "Accepted for scripts; there is nothing to install"
+OPTIONS_OF_INIT = {
+    **dict.fromkeys(("upgrade", "reconfigure", "migrate-state", "force-copy"), Option(NOTHING_TO_DO)),
+    "lockfile": Option(NOTHING_TO_DO, "=MODE", "", str),
+    "plugin-dir": Option(NOTHING_TO_DO, "=DIR", [], str),
+    "get": Option("Succeed even if a module is missing", "=false", True, yes_or_no)}
 GIVING_VALUES = "environment var var-file"
-LOCKING = "state lock lock-timeout"
+FINDING_STATE = "state var var-file"  # the path of the local backend may come from a variable
+LOCKING = f"{FINDING_STATE} lock lock-timeout"
 WRITING = "state-out backup"
 PLANNING = ("destroy refresh-only refresh target exclude replace parallelism input json"
-            f" compact-warnings var var-file {LOCKING}")
+            f" compact-warnings {LOCKING}")
 
 COMMANDS = {
     "validate": Command(cmd_validate, "[PATH...]", f"json {GIVING_VALUES}"),
@@ -39675,13 +39752,18 @@ COMMANDS = {
                      f"all full since get plan destroy type json {GIVING_VALUES}"),
     "graph": Command(cmd_graph, "[DIR]",
                      f"json focus depth type full draw-cycles plan since get {GIVING_VALUES}"),
+    "init": Command(cmd_init, "", "backend backend-config from-module input json var var-file"
+                                  " lock lock-timeout compact-warnings"),
     "plan": Command(cmd_plan, "", f"out detailed-exitcode {PLANNING}"),
     "apply": Command(cmd_apply, "[PLANFILE]", f"auto-approve {PLANNING} {WRITING}"),
     "destroy": Command(cmd_destroy, "", f"auto-approve {PLANNING} {WRITING}"),
-    "show": Command(cmd_show, "[FILE]", "json"),
-    "output": Command(cmd_output, "[NAME]", "json raw state"),
-    "state list": Command(cmd_state_list, "[ADDRESS...]", "state"),
-    "state show": Command(cmd_state_show, "ADDRESS", "state"),
+    "refresh": Command(cmd_refresh, "", "target exclude parallelism input json compact-warnings"
+                                        f" {LOCKING} {WRITING}"),
+    "show": Command(cmd_show, "[FILE]", "json var var-file"),
+    "output": Command(cmd_output, "[NAME]", f"json raw {FINDING_STATE}"),
+    "state list": Command(cmd_state_list, "[ADDRESS...]", FINDING_STATE),
+    "state show": Command(cmd_state_show, "ADDRESS", FINDING_STATE),
+    "state mv": Command(cmd_state_mv, "ADDRESS NEW_ADDRESS", f"dry-run backup {LOCKING}"),
     "state rm": Command(cmd_state_rm, "ADDRESS...", f"dry-run backup {LOCKING}"),
     "taint": Command(cmd_taint, "ADDRESS", f"{LOCKING} {WRITING}"),
     "untaint": Command(cmd_untaint, "ADDRESS", f"{LOCKING} {WRITING}"),
@@ -39690,12 +39772,10 @@ COMMANDS = {
 FORMATS_OF = {  # the values of -format
     **dict.fromkeys(COMMANDS, ["json"]), "graph": [*FORMATS, "html"],
     "review": ["json", "sarif", "markdown"]}
-LOGGING = ("plan", "apply", "destroy")  # with -json, these print a log of JSON lines
+LOGGING = ("plan", "apply", "destroy", "refresh")  # with -json, these print a log of JSON lines
 INSTEAD = {  # advice for each command that people expect, and minigraph does not have
-    "init": 'minigraph installs nothing. To download remote modules, run "terraform init".',
     "check": 'To check a change, run "minigraph review -since=main...".',
-    "refresh": 'Use "minigraph apply -refresh-only".',
-    "state": 'Use "state list", "state show" or "state rm". For moves, use "terraform state mv".',
+    "state": 'Use "state list", "state show", "state mv" or "state rm".',
     **dict.fromkeys(("console", "fmt", "force-unlock", "get", "import", "providers", "workspace"),
                     "Run this command with terraform or tofu instead.")}
 HELP = {"-h", "-help", "--help"}
@@ -39713,16 +39793,16 @@ Any Terraform or OpenTofu stack, from its files alone:
   Where did an apply spend its time?  minigraph timings apply.log
   What does it look like?             minigraph graph -format=html > graph.html
 Stacks of {", ".join(SCHEMAS)}, to learn on:
-  What would change?                  minigraph plan
+  What would change?                  minigraph init; minigraph plan
   Do it, one step at a time           minigraph apply -parallelism=1
   Remove everything                   minigraph destroy
-  What is there now?                  minigraph show
-  Which values came out?              minigraph output
+  Notice what is gone                 minigraph refresh
+  What is there, and what came out?   minigraph show; minigraph output
   Which objects are in the state?     minigraph state list
   What is known about one?            minigraph state show random_pet.name
+  Rename one                          minigraph state mv OLD NEW
   Forget one, but leave it there      minigraph state rm random_pet.name
-  Replace one next time               minigraph taint random_pet.name
-  ... or not after all                minigraph untaint random_pet.name
+  Replace one next time, or do not    minigraph taint A; minigraph untaint A
 minigraph COMMAND -help shows its options, minigraph version the version.
 Exit: 0 fine, 1 error, 2 findings, 3 a risk; why A B: 0 yes, 1 no, 2 unknown.
 """
@@ -39744,6 +39824,8 @@ def options_of(name: str) -> dict[str, Option]:
     if "json" in names:
         names.insert(names.index("json"), "format")
     found = {option: OPTIONS[option] for option in names}
+    if name == "init":
+        found.update(OPTIONS_OF_INIT)
     if name in ("order", "why"):
         found["destroy"] = OPTIONS["destroy"]._replace(
             about="Answer for a destroy; nothing is destroyed")
@@ -39790,7 +39872,7 @@ def unknown_command(words: list[str]) -> MinigraphError:
         advice = "Write the command first and its options after it. Use -chdir only once."
         return MinigraphError(f"{first} cannot come before the command", advice)
     typed = " ".join(words[:2]) if first == "state" else first
-    known = COMMANDS.keys() - {"state rm"}  # never suggest this destructive command
+    known = COMMANDS.keys() - {"state rm", "state mv"}  # never suggest a change of the state
     hint = "" if typed in INSTEAD else (
         did_you_mean(" ".join(words[:2]), known) or did_you_mean(typed, known))
     advice = INSTEAD.get(first, 'Run "minigraph -help" to list the commands.')
@@ -39855,7 +39937,7 @@ def count_arguments(name: str, arguments: list[str]) -> None:
     """Reject too few or too many arguments. The ``version`` command ignores extra ones."""
     shown = COMMANDS[name].arguments
     hint = f'Run "minigraph {name} -help" for usage.'
-    if shown and not shown.startswith("[") and not arguments:
+    if not shown.startswith("[") and len(arguments) < len(shown.split()):
         raise MinigraphError(f"minigraph {name} needs {shown}", hint)
     most = len(shown.split())
     if len(arguments) > most and "..." not in shown and name != "version":

@@ -94,8 +94,8 @@ class WordsAroundThem(InStack):
         self.assertNotIn("Did you mean", self.refused("state", "mv", "a", "b"))
 
     def test_commands_of_the_real_tools_get_what_to_do_instead(self) -> None:
-        self.assertIn("minigraph installs nothing", self.refused("init"))
-        self.assertIn('Use "minigraph apply -refresh-only".', self.refused("refresh"))
+        for command in ("console", "fmt", "import", "workspace"):
+            self.assertIn("Run this command with terraform or tofu instead.", self.refused(command))
 
     def test_an_option_of_a_command_does_not_go_before_it(self) -> None:
         self.assertIn("Write the command first and its options after it", self.refused("-no-color", "plan"))
