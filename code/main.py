@@ -124,6 +124,7 @@ __all__ = [
 
 MAX_EXPONENT = 100_000  # limits the digits of a number, because numbers are printed in full
 MAX_NESTING = 100  # levels of brackets in one expression
+MAX_STORED_NESTING = 200  # levels of lists and objects in a value that goes into the state
 MAX_MODULE_BLOCKS = 150_000  # blocks in called modules, counted once for each call
 MAX_VARYING_MODULES = 10_000  # calls of modules that may lead to a computed release
 MAX_INSTANCES = 100_000  # instances of one block, and of all modules together
@@ -1866,6 +1867,7 @@ class Config:
         self.triggered: dict[str, list[Use]] = {}  # extra references, caused by action_trigger
         self.modules: dict[str, Config | None] = {}  # a module with missing files maps to None
         self.others: list[Block] = []  # unnamed blocks: terraform, import, moved, removed
+        self.overrides: list[Block] = []  # the blocks of override files, as they are written
         self.problems: list[Diagnostic] = []
         self.incomplete = False  # whether blocks may be missing because a file is unreadable
         self.handed: set[str] = set()  # provider configurations that callers pass to this module
@@ -1888,6 +1890,7 @@ class Config:
         self.uses = parsed.uses
         self.triggered = parsed.triggered
         self.others = parsed.others
+        self.overrides = parsed.overrides
         self.problems = list(parsed.problems)
         self.incomplete |= parsed.incomplete
         self.body_texts = parsed.body_texts
@@ -2262,6 +2265,8 @@ def declare_all(config: Config, file: Block, override: bool) -> None:
 def declare(config: Config, labels: tuple[str, ...], block: Block, override: bool) -> None:
     """Add one block, under the address that its labels form."""
     _, kind, body, spot = block
+    if override:
+        config.overrides.append(block)
     if kind == "locals":
         for name in body:
             if name != "//":
@@ -2316,7 +2321,8 @@ def overridden(base: Block, new: Block) -> Block:
     replaced = {*new.body, *(found.labels[0] for found in nested_blocks(new.body, "dynamic", 1))}
     for block in (base, new):
         for name, value in block.body.items():
-            if name != "dynamic" and (block is new or name not in replaced):
+            is_merged = name == "dynamic" or name == "lifecycle" and block is new
+            if not is_merged and (block is new or name not in replaced - {"lifecycle"}):
                 body.add(name, value, spot_inside(block, (name,)))
         for labels, inner, path in nested_blocks(block.body, "dynamic", 1):
             if block is new or labels[0] not in replaced:
@@ -2324,7 +2330,10 @@ def overridden(base: Block, new: Block) -> Block:
                 dynamic.add(WrittenBody().add(labels[0], inner, spot), spot)
         for _, inner, path in nested_blocks(block.body, "lifecycle"):
             for name, value in inner.items():
-                if block is base or name in LIFECYCLE_OVERRIDES:
+                # An override cannot take ignore_changes back: neither with [], nor from "all".
+                is_idle = name == "ignore_changes" and (
+                    value == [] or settings.get(name) in ("all", "${all}"))
+                if block is base or name in LIFECYCLE_OVERRIDES and not is_idle:
                     settings.add(name, value, spot_inside(block, (*path, name)))
     if dynamic:
         body.add("dynamic", dynamic, dynamic.spots[0])
@@ -4531,7 +4540,7 @@ def formatted_date(pattern: str, text: str) -> str:
     def filled(piece: re.Match[str]) -> str:
         if piece["quoted"]:
             return piece["quoted"].replace("''", "'")
-        require(piece[0] in verbs, "a format such as YYYY-MM-DD, with other letters in 'quotes',")
+        require(piece[0] in verbs, "a format such as YYYY-MM-DD, with other letters in 'quotes',", 1)
         return str(verbs[piece[0]])
     return re.sub(r"''|'(?P<quoted>(?:[^']|'')+)'|'|([a-zA-Z])\2*", filled, pattern)
 
@@ -5077,8 +5086,7 @@ FUNCTIONS = functions_from({
     "formatlist(string nullable*) -> strings, nothing":
         lambda *values: formatted_list(*wholly_unmarked(list(values))),
     "indent(whole string) -> string": indented_text,
-    "index(sequence value) -> number": lambda items, wanted: follow(
-        [at for at, item in enumerate(items) if are_equal(unmarked(item), wanted)], [0]),
+    "index(sequence value) -> number": position_in,
     "join(string strings strings*) -> string": joined_lists,
     "jsondecode(string) -> value": decode_json,
     "jsonencode(nullable) -> string": lambda value: encode_json(wholly_unmarked(value)),
@@ -5140,7 +5148,8 @@ FUNCTIONS = functions_from({
     "zipmap(strings sequence) -> value, outline": zipped})
 # These only move elements around, so a sensitive element does not make the others sensitive.
 KEEPING_MARKS = {"coalesce", "coalescelist", "concat", "element", "flatten", "keys", "length",
-                 "lookup", "merge", "one", "reverse", "slice", "values", "zipmap", *CASTS}
+                 "lookup", "merge", "one", "reverse", "sensitive", "slice", "values", "zipmap",
+                 *CASTS}
 # The real tools can know the result of these, or its length, although an argument is partly known.
 SEEING_MORE = {"alltrue", "anytrue", "contains", "keys", "matchkeys", "reverse", "sort",
                "setunion", "startswith", "templatefile", "templatestring"}
@@ -5305,7 +5314,7 @@ class Files:
     def content(self, name: str) -> bytes:
         """Return a file's content."""
         path = self.path(name)
-        require(not self.disk.is_directory(path), "a file")
+        require(not self.disk.is_directory(path), "a directory cannot be read, so a file")
         if not self.disk.is_file(path):
             raise UnreadableFile("is not there")
         check_size(os.path.getsize(path) if os.path.exists(path) else 0)
@@ -5430,6 +5439,7 @@ class Work:
     def __init__(self, steps: float = math.inf) -> None:
         self.steps = steps
         self.measured: dict[int, tuple[Value, Contents]] = {}  # keeps values, so no id is reused
+        self.conversions: dict[tuple[int, int], tuple[Value, Value, Value]] = {}  # so does this
         self.values: dict[Any, Value] = {}
         self.waiting: dict[Any, Computation] = {}  # the values being computed, in order
         self.depth = 0
@@ -5998,6 +6008,7 @@ class Evaluator:
         source, test, key, _ = node.parts
         loop = node.value
         collection = self.operand(source, bound)
+        require(not self.knows_types or type(sample_of(collection)) not in TYPES, "a collection")
         if not isinstance(collection, Unknown):
             if not collection and test is not ALWAYS:  # an error in the condition still counts
                 self.condition(test, {**bound, loop.key: ANY_ELEMENT, loop.value: ANY_ELEMENT})
@@ -6307,6 +6318,7 @@ NOT_GIVEN = "has no value: pass it with -var or -var-file"
 NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
 NO_WORKSPACE = Origin("terraform.workspace",
                       "is known only if you select a workspace or set TF_WORKSPACE")
+LOCK_FILE = ".terraform.lock.hcl"
 NO_FILE = os.devnull  # as a -var-file, this name chooses none of the files
 GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
 TOOL_FOLDERS = ("node_modules", ".git", ".terraform", ".venv", ".terragrunt-cache", GENERATED)
@@ -6374,6 +6386,12 @@ def read_named_variables(disk: Disk, path: str) -> Settings:
     # As in addVarsFromFile of OpenTofu, the content tells the syntax if the name does not.
     looks_like_json = data.lstrip().startswith(b"{") and not path.endswith((".json", ".tfvars"))
     return parsed_settings(data, f"{path}.json" if looks_like_json else path)
+
+
+def lock_file_of(config: Config) -> Settings:
+    """Return the lock file of a stack. It has no settings if there is none."""
+    inputs = config.inputs
+    return read_settings(inputs.disk, os.path.join(inputs.directory, LOCK_FILE))
 
 
 def misformed_variable(name: str, written: Value) -> str:
@@ -6631,12 +6649,12 @@ def type_in(node: Expression) -> Value:
 
 def is_set(block: Block, flag: str, default: bool = False) -> bool:
     """Return the value of a flag such as ``sensitive``."""
-    return block.body.get(flag, default) in (True, "true")
+    return block.body.get(flag, default) in (True, "true", "1")
 
 
 def has_lifecycle_flag(block: Block | None, flag: str) -> bool:
     """Return whether a block is there and sets a flag such as ``prevent_destroy``."""
-    return block is not None and settings_of(block.body, "lifecycle").get(flag) in (True, "true")
+    return block is not None and settings_of(block.body, "lifecycle").get(flag) in (True, "true", "1")
 
 
 def given_value(given: Given, variable: Block) -> Value:
@@ -10121,7 +10139,10 @@ def check_arguments(type_name: str, args: Attributes) -> list[Problem]:
 
 DIRECT = "minigraph_dependencies"  # a state file with this key records only direct dependencies
 TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of this release
-VERSION = "1.8.1"  # minigraph's own version, also used in the package metadata
+TOFU_VERSION = "1.11.5"  # the engine behaves like this release, and like these of the providers
+PROVIDER_RELEASES = {"hashicorp/local": "2.9.0", "hashicorp/random": "3.9.0",
+                     "hashicorp/time": "0.14.0", "": ""}  # the last one is built in
+VERSION = "1.9.0"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -10202,13 +10223,14 @@ class State:
             self.deposed.pop(address, None)
         return instance
 
-    def set_output(self, name: str, value: Value, sensitive: bool) -> None:
+    def set_output(self, name: str, value: Value, sensitive: bool, deprecated: str = "") -> None:
         """Store an output, or remove it if the value is null. Ignore unknown values."""
         if unmarked(value) is None:
             self.outputs.pop(name, None)
         elif is_known(value):
-            known = self.outputs.get(name, OutputValue(None))
-            self.outputs[name] = OutputValue(value, sensitive, known.extra)
+            extra = dict(self.outputs.get(name, OutputValue(None)).extra)
+            extra.pop("deprecated", None)
+            self.outputs[name] = OutputValue(value, sensitive, extra | present(deprecated=deprecated))
 
     def holds_nothing(self) -> bool:
         """Return whether the state has neither objects nor outputs."""
@@ -10556,6 +10578,15 @@ def provider_host(state: State) -> str:
     return found[1] if found else "registry.terraform.io"
 
 
+def use_registry(state: State, host: str) -> None:
+    """Let each object name its provider in one registry, as "tofu show" can load no other."""
+    for address, key, instance in state.every_object():
+        named = re.sub(r'(?<=")registry\.(?:terraform\.io|opentofu\.org)(?=/hashicorp/)', host,
+                       instance.provider)
+        if named != instance.provider:
+            state.put(instance._replace(provider=named), address, key)
+
+
 def new_id() -> str:
     """Return 16 random bytes in the form of a UUID."""
     code = os.urandom(16).hex()
@@ -10573,6 +10604,16 @@ LIFECYCLE_SETTINGS = (*LIFECYCLE_FLAGS, "ignore_changes", "replace_triggered_by"
 CONDITIONS = ("precondition", "postcondition")
 UNPLANNED_SETTINGS = ("destroy", "action_trigger")
 OTHER_SETTINGS = (*CONDITIONS, "enabled", *UNPLANNED_SETTINGS, "//")  # "//" is a comment in JSON
+
+
+class BracketKey(str):
+    """A step that is written as ["key"]. In a lifecycle, that is not the same as .key."""
+
+
+def spelled_steps(text: str) -> Path:
+    """Return the steps after the first name of a traversal, with its keys as ``BracketKey``."""
+    return tuple(int(number[:18]) if number else name or star or BracketKey(key)
+                 for name, number, key, star in STEPS.findall(text))
 
 
 class Resource(NamedTuple):
@@ -10649,13 +10690,16 @@ def read_ignored(block: Block, settings: Body,
         return tuple((name,) for name in schema.arguments), []
     for number, name in enumerate(names if isinstance(names, list) else [None]):
         reference = address_in(name)
-        steps = reference.whole if reference else (str(name),)
+        steps = (reference.whole[0], *spelled_steps(reference.text)) if reference else (str(name),)
         found.append(steps)
+        place = (*path, "ignore_changes", number)
         if steps[0] not in schema.kinds:
             detail = ("ignore_changes takes a list of arguments, like [input], or the keyword all."
                       + did_you_mean(str(steps[0]), schema.arguments))
-            place = (*path, "ignore_changes", number)
             problems.append(wrong(block, place, "Unsupported attribute", detail))
+        elif steps[1:] and schema.kinds[steps[0]] in ("string", "number"):
+            problems.append(wrong(block, place, "Unsupported attribute",
+                                  f"{steps[0]} is a {schema.kinds[steps[0]]}, so it has no parts."))
     return tuple(found), problems
 
 
@@ -10673,8 +10717,13 @@ OUTSIDE = {
                       ' "terraform get" to fetch them.',
     "resource type": f"For learning, minigraph plans only {', '.join(SCHEMAS)}. For other types,"
                      ' run "terraform plan -out=plan.out", then "minigraph order -plan=plan.out".',
-    "backend": "Remove the block: minigraph keeps the state in the file terraform.tfstate.",
+    "backend": 'minigraph keeps the state in terraform.tfstate, or where backend "local" says.',
+    "provider source": "minigraph has only hashicorp/local, hashicorp/random and hashicorp/time,"
+                       " and another provider may do something else under the same name.",
 }
+# With one of these, validate cannot judge the values of a stack.
+BEYOND_SCHEMAS = ("resource type", "data", "provider source", "missing module", "ephemeral",
+                  "action", "list")
 
 
 class Outside(NamedTuple):
@@ -10726,6 +10775,36 @@ def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     return problems
 
 
+class Requirement(NamedTuple):
+    """An entry of required_providers. It is an object, or else only a constraint on the version."""
+
+    block: Block
+    path: Path
+    needs: Value
+
+
+@cached_for_one_command
+def provider_requirements(config: Config) -> dict[str, Requirement]:
+    """Return what a module requires of each provider. An override file comes last, and wins."""
+    return {name: Requirement(block, (*path, name), needs) for block in config.of_kind("terraform")
+            for _, entries, path in nested_blocks(block.body, "required_providers")
+            for name, needs in entries.items()}
+
+
+def source_of_provider(config: Config, name: str) -> str:
+    """Return the source behind a name such as local.other, spelled as in ``Schema.source``."""
+    name = name.partition(".")[0]
+    required = provider_requirements(config).get(name)
+    usual = "" if name == "terraform" else name
+    source = str(as_map(required and required.needs).get("source", usual)).lower()
+    host, _, rest = source.partition("/")
+    if source in ("", "terraform.io/builtin/terraform"):
+        return ""
+    if host in PUBLIC_REGISTRIES:
+        return rest
+    return source if rest else f"hashicorp/{source}"
+
+
 def outside(scope: Scope) -> Iterator[Outside]:
     """Yield everything in one module that minigraph does not plan."""
     config = scope.config
@@ -10736,16 +10815,19 @@ def outside(scope: Scope) -> Iterator[Outside]:
         sets_provider_up = kind == "provider" and block.body.keys() - {"//", "version", "alias"}
         if kind == "resource" and block.type not in SCHEMAS:
             yield Outside("resource type", address, block.spot)
-        elif is_other_data or sets_provider_up or kind in ("import", "ephemeral", "action"):
+        elif is_other_data or sets_provider_up or kind in ("import", "ephemeral", "action", "list"):
             yield Outside(kind, address, block.spot)
+        elif kind in RESOURCES and has_other_source(config, block):
+            yield Outside("provider source", address, block.spot)
         elif kind == "module" and not config.modules.get(block.address):
             yield Outside("missing module", address, block.spot)
         elif kind == "terraform" and not scope.parent:  # only the root module has a state
             stores = [("backend", labels)
                       for labels, _, _ in nested_blocks(block.body, "backend", 1)]
-            stores += [(name, ()) for name in ("cloud", "encryption") if name in block.body]
+            stores += [(name, ()) for name in ("cloud", "state_store", "encryption")
+                       if name in block.body]
             for name in [name for name, labels in stores if labels != ("local",)]:
-                what = "backend" if name == "cloud" else name
+                what = name if name == "encryption" else "backend"
                 yield Outside(what, name, spot_inside(block, (name,)))
         else:
             for name in lacking_functions(config, block):
@@ -10753,6 +10835,14 @@ def outside(scope: Scope) -> Iterator[Outside]:
             for path in unplanned_parts(block):
                 what = "a data source in a check" if kind == "check" else path[-1]
                 yield Outside(what, address, spot_inside(block, path))
+
+
+def has_other_source(config: Config, block: Block) -> bool:
+    """Return whether required_providers puts another provider behind a type that we have."""
+    if not provider_requirements(config):
+        return False
+    source = schema_of(block.type).source  # a type that a program has added may have none
+    return source in PROVIDER_RELEASES and source != source_of_provider(config, provider_of(block))
 
 
 LACKING_FUNCTION = lazy_pattern(r"base64gzip|bcrypt|rsadecrypt|convert|assume\w+|provider::.+")
@@ -10816,16 +10906,15 @@ def without_marks(value: Value, path: Path, marks: set[Path]) -> Value:
     return collection_like(value, zip(steps, items) if isinstance(value, dict) else items)
 
 
-def with_mark(value: Value, path: Path) -> Value:
-    """Return a value in which the part at a path is sensitive, if there is such a part."""
-    if not path:
-        return as_sensitive(value)
-    inner, rest = written_part(value, path[:1])
-    if rest:
-        return value
-    marked = collection_like(value, value)
-    marked[path[0]] = with_mark(inner, path[1:])
-    return marked
+def with_marks(value: Value, paths: Collection[Path]) -> Value:
+    """Return a value in which the part at each path is sensitive, if there is such a part."""
+    marked = value
+    for step, inside in grouped(filter(None, paths), operator.itemgetter(0)).items():
+        part, rest = written_part(value, (step,))
+        if not rest:
+            marked = collection_like(value, value) if marked is value else marked
+            marked[step] = with_marks(part, [path[1:] for path in inside])
+    return as_sensitive(marked) if () in paths else marked
 
 
 def evaluate_argument(evaluator: Evaluator, block: Block, name: str, written: Value,
@@ -10842,6 +10931,25 @@ def evaluate_argument(evaluator: Evaluator, block: Block, name: str, written: Va
         raise
 
 
+def depth_of(value: Value) -> int:
+    """Return how many lists and objects are inside each other. Of an unknown, its type counts."""
+    depth = 0
+    level = [sample_of(value)]
+    while level := [each for each in level if isinstance(each, COLLECTIONS)]:
+        depth += 1
+        level = [sample_of(item) for each in level
+                 for item in (each.values() if isinstance(each, dict) else each)
+                 or [getattr(each, "element", None)]]
+    return depth
+
+
+def check_depth(value: Value, block: Block, path: Path) -> None:
+    """Refuse a value that is nested too deeply to be stored."""
+    if depth_of(value) > MAX_STORED_NESTING:
+        raise ConfigError(wrong(block, path, "Nested too deeply", "The limit for a value in the"
+                                f" state is {MAX_STORED_NESTING} levels of lists and objects."))
+
+
 def evaluate_arguments(evaluator: Evaluator, resource: Resource,
                        bound: Bound = UNBOUND) -> tuple[Attributes, tuple[Path, ...]]:
     """Return the values of a resource's arguments, and the paths to their sensitive parts."""
@@ -10852,6 +10960,8 @@ def evaluate_arguments(evaluator: Evaluator, resource: Resource,
         try:
             body[name], hidden = evaluate_argument(evaluator, resource.block, name, written, bound)
             paths |= hidden
+            if type(body[name]) is not str:
+                check_depth(body[name], resource.block, (name,))
         except ConfigError as error:
             errors += error.diagnostics
     if errors:
@@ -10921,27 +11031,15 @@ def check_values(config: Config) -> list[Diagnostic]:
     return found
 
 
-def validated(config: Config, deps: Deps, causes: Causes, values: bool) -> list[Diagnostic]:
-    """Return the warnings about a configuration. If it has errors, raise them instead."""
-    cycle = cycle_error(config, deps, causes)
-    if cycle:
-        raise cycle
-    found = check_config(config, causes, values)
-    if errors_among(found):
-        raise ConfigError(errors_among(found))
-    return found
-
-
-def check_config(config: Config, causes: Causes, values: bool = True) -> list[Diagnostic]:
-    """Return the errors and warnings in all modules. With ``values``, also check values."""
+def check_config(config: Config, causes: Causes) -> list[Diagnostic]:
+    """Return the errors and warnings in all modules, as far as a stack of any types shows them."""
     found = []
     for module in modules_of(causes.scopes.values()):
         problems = module.problems + check_names(module)
         known = {item.spot._replace(near="") for item in problems if item.spot}
         found += problems
         with suppress(CycleError):  # a loop has no values, and ``cycle_error`` reports it
-            found += [item for item in check_values(module)
-                      if item.spot not in known] if values else []
+            found += [item for item in check_values(module) if item.spot not in known]
     return placed(found, config.sources)
 
 
@@ -11071,6 +11169,8 @@ class EngineModule(ModuleInstance):
     3. All else that a question leaves open is an error, since a doubt could end as a deletion.
     """
 
+    knows_types = True
+
     def __init__(self, config: Config, inputs: Inputs, parent: ModuleInstance | None = None,
                  call: Block | None = None, key: Value = None) -> None:
         super().__init__(config, inputs, parent, call, key)
@@ -11099,10 +11199,9 @@ class EngineModule(ModuleInstance):
             address = self.address_of(block, key)
             value = Unknown(value.sample, Origin(f"{address}.{name}", UNTIL_APPLY, address))
             value.not_null = name == "id" and block.type == "terraform_data"
-        for path in sorted(sensitive, key=len, reverse=True) if sensitive else ():
-            if path[0] == name:
-                value = with_mark(value, path[1:])
-        return value
+        if not sensitive:
+            return value
+        return with_marks(value, [path[1:] for path in sensitive if path[0] == name])
 
     def instance_value(self, block: Block, key: Value) -> Value:
         """Return all attributes of an object, or all outputs of one instance of a module."""
@@ -11182,8 +11281,26 @@ class EngineModule(ModuleInstance):
                     found.append(self.value_of(block))
         return found
 
+    def refuse_misfits(self, node: Expression, bound: Bound) -> None:
+        """Raise InvalidValue if the types in an operation cannot fit, whatever their values are."""
+        if node.kind not in ("conditional", "operator") or node.value in ("==", "!="):
+            return
+        samples = [sample_of(self.possible_result(part, bound)) for part in node.parts]
+        if node.kind == "conditional":
+            fits = may_convert(*samples[1:])
+            wanted = "both results need the same type"
+        else:
+            kind = BOOL if node.value in ("!", "&&", "||") else NUMERIC
+            fits = all(may_convert(sample, kind) for sample in samples)
+            wanted = f"{node.value} takes {kind_in_words(kind)}"
+        if not fits:
+            error = InvalidValue("Unsuitable value", wanted)
+            error.node = node
+            raise error
+
     def uncomputed(self, node: Expression, bound: Bound) -> Value:
         """Raise Uncomputable, unless the apply can try again with values that are unknown now."""
+        self.refuse_misfits(node, bound)
         used = self.values_used(node, bound)
         if not is_known(used):
             return unknown_from("opaque", self.opened(used, deeply=True))
@@ -11414,6 +11531,14 @@ def has_conditions(block: Block) -> bool:
     return "lifecycle" in block.body and any(condition_paths(block, kind) for kind in CONDITIONS)
 
 
+def refuse_exposed_secret(output: Block, value: Value) -> None:
+    """Raise an error if an output of the root module has a secret, and does not say so."""
+    if holds_secret(value) and not is_set(output, "sensitive"):
+        raise ConfigError(Diagnostic(
+            "Output refers to sensitive values",
+            "Set sensitive = true in the output to confirm that this is intended.", output.spot))
+
+
 def engine_root(config: Config, files: PlanFiles, cwd: str) -> EngineModule:
     """Return the evaluator of a plan's root module."""
     root = EngineModule(config, config.inputs)
@@ -11449,9 +11574,45 @@ def local_backend_path(module: EngineModule) -> Value:
     return unmarked(found["path"])
 
 
+# --- the words of the engine ----------------------------------------------------------
+# variable "a" { default = var.b }  ->  Diagnostic("Invalid default value", ...)
+#
+# A question may pass over a word that it does not know, but the engine acts. So each word is
+# obeyed, refused, or named in a warning. The rules are those of internal/configs in OpenTofu 1.11.
+
+FLAG_WORDS = ("sensitive", "nullable", "ephemeral", "const")
+TEXT_WORDS = ("description", "deprecated", "alias")
+ONLY_SETTINGS = {  # what the lifecycle of a block other than a resource can have
+    "data": ["enabled", *CONDITIONS], "module": ["enabled"], "removed": ["destroy"]}
+NEWER_WORDS = {  # OpenTofu 1.11 refuses these, but a later release or Terraform takes them
+    "variable": ("const",), "output": ("type",), "module": ("ignore_nested_deprecations",),
+    "terraform": ("state_store",), "resource": ("store", *UNPLANNED_SETTINGS)}
+PROVIDER_NAME = r"[a-z\d]+(?:-[a-z\d]+)*"
+
+
 def is_native(block: Block, path: Path = ()) -> bool:
     """Return whether a part of a block is in native syntax. An override may be in the other."""
     return not spot_inside(block, path).file.endswith(".json")
+
+
+def is_quoted(block: Block, path: Path) -> bool:
+    """Return whether a name or a keyword stands in quotes, which only JSON needs."""
+    written, rest = written_part(block.body, path)
+    is_text = isinstance(written, str) and not written.startswith("${")
+    return is_text and not rest and is_native(block, path)
+
+
+def literal_at(block: Block, path: Path) -> Value:
+    """Return a value that is needed before anything is evaluated, or UNKNOWN if it is no such."""
+    written, _ = written_part(block.body, path)
+    value = constant_value(written) if is_native(block, path) else written
+    return value if is_known(value) and not repeats_a_key(written) else UNKNOWN
+
+
+def text_at(block: Block, name: str) -> str:
+    """Return a text such as the description of a block, or "" if it has none."""
+    text = literal_at(block, (name,)) if name in block.body else ""
+    return convert(text, STRING) if isinstance(text, (str, int)) else ""
 
 
 def shape_flaws(block: Block, path: Path, inner_blocks: Collection[str] = ()) -> Flaws:
@@ -11468,6 +11629,160 @@ def shape_flaws(block: Block, path: Path, inner_blocks: Collection[str] = ()) ->
             yield (*place, 1), "Duplicate argument", f'"{name}" is set twice.'
 
 
+def form_flaws(block: Block, kind: str, path: Path = ()) -> Flaws:
+    """Yield what has the wrong shape in a block and in its inner blocks, by ``FORMS``."""
+    inner_blocks = [word[:-1] for word in FORMS.get(kind, "").split() if word[-1] in "?*+"]
+    body, _ = written_part(block.body, path)
+    yield from shape_flaws(block, path, [*inner_blocks, *UNPLANNED] if kind in RESOURCES
+                           else inner_blocks)
+    for name in filter(FORMS.__contains__, inner_blocks):
+        for found in nested_blocks(body, name):
+            yield from form_flaws(block, name, path + found.path)
+            if name == "lifecycle" and kind in ONLY_SETTINGS:
+                yield from unexpected(found.body, [*ONLY_SETTINGS[kind], "//"], found.path)
+
+
+def literal_flaws(block: Block) -> Flaws:
+    """Yield the flags and texts of a variable, an output or a provider that are not written out."""
+    for name, written in block.body.items():
+        if name in FLAG_WORDS and not (isinstance(written, (str, bool)) and written in TRUTHS):
+            yield (name,), "Unsuitable value", f'Set "{name}" to true or false.'
+        elif name in TEXT_WORDS:
+            text = literal_at(block, (name,))
+            if not isinstance(text, (str, int)):
+                yield ((name,), "Unsuitable value",
+                       f'"{name}" must be a text, without references or function calls.')
+            elif name == "deprecated" and not str(text).strip():
+                yield (name,), "Unsuitable value", '"deprecated" has to say what to use instead.'
+
+
+def type_fault(node: Expression, is_attribute: bool = False) -> str:
+    """Return what is wrong with a type, or "" if nothing is. See ext/typeexpr in hashicorp/hcl."""
+    if node.kind == "reference" and node.text in ("string", "number", "bool", "any"):
+        return ""
+    word = node.value if node.kind == "call" else node.text
+    if word not in TYPE_CALLS:
+        return "Write a type such as string, list(number) or object({ a = bool }), without quotes."
+    if word == "optional":
+        if not is_attribute or len(node.parts) not in (1, 2):
+            return "Only an attribute of an object can be optional(TYPE) or optional(TYPE, DEFAULT)."
+        return type_fault(node.parts[0])
+    inside = node.parts[0] if len(node.parts) == 1 else None
+    if word in TYPE_FORMS:
+        return type_fault(inside) if inside else f"Write the type of its elements: {word}(string)."
+    if not inside or inside.kind != word:
+        return "Write it as tuple([string, number]) or object({ name = string })."
+    names = [key.text for key in inside.parts[::2]] if word == "object" else []
+    if not all(map(is_name, names)) or len(set(names)) < len(names):
+        return "Name each attribute of an object once, and without quotes."
+    members = inside.parts[1::2] if word == "object" else inside.parts
+    return next(filter(None, (type_fault(each, word == "object") for each in members)), "")
+
+
+def declared_type_flaws(variable: Block) -> Flaws:
+    """Yield what is wrong with the type of a variable, and with the defaults inside it."""
+    tree = type_tree(variable)
+    fault = "" if tree.text in PLAIN_TYPES else type_fault(tree)
+    if is_quoted(variable, ("type",)):
+        fault = "Types are written without quotes."
+    if fault:
+        yield ("type",), "Invalid type", fault
+        return
+    for node in nodes_in(tree):
+        if node.kind == "call" and node.value == "optional" and node.parts[1:]:
+            default = constant_value(f"${{{node.parts[1].text}\n}}")
+            if default is not UNKNOWN and (wanted := misfit(default, type_in(node))):
+                yield ("type",), "Invalid type", f"The default in {node.text} does not fit: {wanted}."
+
+
+def misfit(value: Value, kind: Value) -> str:
+    """Return why a value cannot be converted to a type, or "" if it can."""
+    try:
+        convert(value, kind)
+    except (InvalidValue, NotComputed) as error:
+        return why_not_converted(error)
+    return ""
+
+
+def variable_flaws(config: Config, variable: Block) -> Flaws:
+    """Yield what is wrong with the type, the default and the validations of a variable."""
+    of_type = list(declared_type_flaws(variable))
+    yield from of_type
+    if "default" in variable.body and not of_type:
+        default = literal_at(variable, ("default",))
+        flaw = ("default",), "Invalid default value"
+        if repeats_a_key(variable.body["default"]):
+            yield *flaw, "One of its keys is set twice."
+        elif default is UNKNOWN:
+            yield *flaw, ("A default must be a valid value, without references or function calls."
+                          " Compute it in a locals block instead.")
+        elif default is None and not is_set(variable, "nullable", True):
+            yield *flaw, "It cannot be null, because the variable has nullable = false."
+        elif wanted := misfit(default, type_in(type_tree(variable))):
+            yield *flaw, f"It does not fit the type of the variable: {wanted}."
+    tested = {use.path[:-1] for use in config.uses[variable.address]
+              if use.reference.target == variable.address and use.path[-1] == "condition"}
+    for path in set(condition_paths(variable, "validation")) - tested:
+        yield ((*path, "condition"), "Invalid validation",
+               f"Its condition has to use {variable.address}, since it tests that value.")
+
+
+def version_flaws(block: Block, path: Path) -> Flaws:
+    """Yield a problem if the value at a path is not a constraint on a version."""
+    text = literal_at(block, path)
+    if not (isinstance(text, str) and constraints_in(text)):
+        yield path, "Invalid version constraint", 'Write a text such as ">= 1.6" or "~> 2.5".'
+
+
+def provider_name_flaws(name: str, path: Path) -> Flaws:
+    """Yield a problem if a provider cannot have some name."""
+    if not re.fullmatch(PROVIDER_NAME, name):
+        yield path, "Invalid provider name", "Use only small letters, digits and single dashes."
+
+
+def requirement_flaws(block: Block, path: Path) -> Flaws:
+    """Yield what is wrong with one entry of required_providers."""
+    needs, _ = written_part(block.body, path)
+    name = path[-1]
+    yield from provider_name_flaws(name, path)
+    if not isinstance(needs, dict):
+        yield from version_flaws(block, path)
+        return
+    yield from unexpected(needs, ["source", "version", "configuration_aliases"], path)
+    if "version" in needs:
+        yield from version_flaws(block, (*path, "version"))
+    source = str(needs.get("source", name))
+    if not re.fullmatch(rf"(?i)(?:(?:[\w.:-]+/)?{PROVIDER_NAME}/)?{PROVIDER_NAME}", source):
+        yield (*path, "source"), "Invalid provider source", 'Write it as in "hashicorp/local".'
+    aliases = needs.get("configuration_aliases", [])
+    if not isinstance(aliases, list) or any(
+            provider_name(each).partition(".")[0] != name for each in aliases):
+        yield ((*path, "configuration_aliases"), "Invalid configuration_aliases",
+               f"Write a list such as [{name}.other].")
+
+
+def settings_flaws(config: Config, block: Block) -> Flaws:
+    """Yield what is wrong in a terraform block."""
+    body = block.body
+    if "required_version" in body:
+        yield from version_flaws(block, ("required_version",))
+        if any(each[3] for each in constraints_in(str(body["required_version"])) or ()):
+            yield ("required_version",), "Invalid version constraint", "It cannot name a pre-release."
+    if "experiments" in body:
+        yield ("experiments",), "Unsupported experiments", "No finished release has any. Remove it."
+    if bare_text(body.get("language", "TF2021")) != "TF2021" or is_quoted(block, ("language",)):
+        yield ("language",), "Unsupported language edition", "The only edition is TF2021."
+    for found in nested_blocks(body, "required_providers"):
+        yield from shape_flaws(block, found.path)
+        for name in found.body.keys() - {"//"}:
+            yield from requirement_flaws(block, (*found.path, name))
+    used = {provider_of(each).partition(".")[0] for each in config.of_kind(*RESOURCES)}
+    for (name,), _, path in nested_blocks(body, "provider_meta", 1):
+        if name in used:
+            yield path, "Unsupported provider_meta", f"The provider {name} takes none. Remove it."
+    yield from backend_flaws(block)
+
+
 def backend_flaws(block: Block) -> Flaws:
     """Yield what is wrong with the form of the backend in a terraform block."""
     backends = nested_blocks(block.body, "backend", 1)
@@ -11481,12 +11796,501 @@ def backend_flaws(block: Block) -> Flaws:
             yield from shape_flaws(block, path)
 
 
+def provider_flaws(config: Config, block: Block) -> Flaws:
+    """Yield what is wrong in a provider block."""
+    name, _, alias = block.name.partition(".")
+    yield from provider_name_flaws(name, ())
+    if alias and not is_name(alias):
+        yield ("alias",), "Invalid alias", "Use only letters, digits, _ and -."
+    if "version" in block.body:
+        yield from version_flaws(block, ("version",))
+    if source_of_provider(config, name) in PROVIDER_RELEASES:  # none of ours has any settings
+        yield from unexpected(block.body, ["alias", "version", "for_each", "//"], ())
+
+
+def provider_reference_flaws(written: Value, path: Path) -> Flaws:
+    """Yield a problem if a value does not name the configuration of a provider."""
+    form = rf"{PROVIDER_NAME}(?:\.{NAME}(?:\[.*\])?)?"
+    if not (isinstance(written, str) and re.fullmatch(form, bare_text(written))):
+        yield path, "Invalid provider reference", "Write a name such as local, or local.other."
+
+
+def repetition_flaws(block: Block) -> Flaws:
+    """Yield a problem if a resource or a module call has enabled beside count or for_each."""
+    for _, settings, path in nested_blocks(block.body, "lifecycle") if block.is_repeated else ():
+        if "enabled" in settings:
+            yield ((*path, "enabled"), f"{repetition_of(block)[0]} and enabled together",
+                   "A block can have only one of the two.")
+
+
+def resource_flaws(config: Config, block: Block) -> Flaws:
+    """Yield what is wrong with the meta-arguments of a resource or a data source."""
+    yield from repetition_flaws(block)
+    if "provider" in block.body:
+        yield from provider_reference_flaws(block.body["provider"], ("provider",))
+    for _, settings, place in nested_blocks(block.body, "lifecycle"):
+        if is_quoted(block, (*place, "ignore_changes")):
+            yield (*place, "ignore_changes"), "Unsuitable value", "Write all, without quotes."
+        listed = settings.get("replace_triggered_by")
+        for number in range(len(listed) if isinstance(listed, list) else 0):
+            path = (*place, "replace_triggered_by", number)
+            named = [use.reference for use in config.uses[block.address] if use.path == path]
+            is_address = [each.root for each in named].count("resource") == 1 and not any(
+                each.text == "each.value" for each in named)
+            if not is_address or is_quoted(block, path):
+                yield path, "Invalid reference", TRIGGER_FORM
+
+
+TRIGGER_FORM = ("replace_triggered_by takes addresses without quotes, whose keys are written out,"
+                " or are count.index or each.key.")
+
+
+def call_flaws(config: Config, call: Block) -> Flaws:
+    """Yield what is wrong with the meta-arguments of a module call."""
+    yield from repetition_flaws(call)
+    child = config.modules.get(call.address)
+    if "locals" in call.body:
+        yield ("locals",), "Unsupported argument", 'The name "locals" is reserved in a module block.'
+    is_local = str(call.body.get("source")).startswith(("./", "../"))
+    if is_local and call.body.get("version") is not None:
+        yield ("version",), "Unsupported argument", "Only a module from a registry has a version."
+    passed = call.body.get("providers", {})
+    if not isinstance(passed, dict):
+        yield ("providers",), "Invalid providers", "Write providers = { local = local.other }."
+        return
+    for inner, outer in passed.items():
+        path = ("providers", inner)
+        yield from provider_reference_flaws(outer, path)
+        name = provider_name(outer)
+        is_there = f"provider.{name}" in config.blocks or name in aliases_wanted(config)
+        if "." in name and not (is_there or name in config.handed):
+            yield path, NO_PROVIDER, f"Add a provider block for {name}."
+        elif child and source_of_provider(child, provider_name(inner)) != source_of_provider(
+                config, name):
+            yield path, "Provider type mismatch", "Both names have to stand for the same source."
+    is_set_up = child and any("version" in each.body for each in child.of_kind("provider"))
+    if is_set_up and (repetition_of(call) or "depends_on" in call.body):
+        yield ((), "Module with a provider of its own", "Such a module cannot have count, for_each,"
+               " enabled or depends_on. Move the version of its provider to required_providers.")
+
+
+def move_flaws(config: Config, block: Block) -> Flaws:
+    """Yield what is wrong with the addresses of a moved or a removed block."""
+    summary = f"Invalid {block.kind} block"
+    ends = {name: bare_text(block.body[name]) for name in ("from", "to") if name in block.body}
+    for name, text in ends.items():
+        address = read_address(text)
+        if not OBJECT_ADDRESS.fullmatch(str(address)) or is_quoted(block, (name,)):
+            yield ((name,), summary, f'"{name}" has to name a resource or a module, without quotes'
+                   " and with keys that are written out.")
+        elif block.kind == "removed" and (str(address) != address.block or is_data(text)):
+            yield (name,), summary, '"from" has to name a resource or a module, without a key.'
+    if len({read_address(text).kind == "module" for text in ends.values()}) > 1:
+        yield (), summary, '"from" and "to" have to name two modules, or two resources.'
+    for _, settings, path in nested_blocks(block.body, "lifecycle"):
+        if str(settings.get("destroy", False)) not in map(str, TRUTHS):
+            yield (*path, "destroy"), summary, "Set destroy to true or false."
+
+
+def override_flaws(block: Block) -> Flaws:
+    """Yield what cannot stand in an override file."""
+    kinds = ("validation", *CONDITIONS)
+    if block.kind in ("check", "moved", "removed", "import"):
+        yield (), "Unsupported override", f"Move this {block.kind} block to an ordinary file."
+    elif block.kind in ("variable", "output", *RESOURCES):
+        for path in (path for kind in kinds for path in condition_paths(block, kind)):
+            yield path, "Unsupported override", "Move this condition to the original block."
+    for _, settings, path in nested_blocks(block.body, "lifecycle"):
+        yield from unexpected(settings, [*LIFECYCLE_SETTINGS, *OTHER_SETTINGS], path)
+
+
+def reference_fault(config: Config, use: Use) -> str:
+    """Return what is wrong with a reference whatever its value is, or "" if nothing is."""
+    reference = use.reference
+    root = reference.root
+    if root in REPEATED_BY:
+        names = ("key", "value") if root == "each" else ("index",)
+        if use.path[0] == REPEATED_BY[root]:
+            return f"{use.path[0]} decides which instances there are, so it cannot use {root}."
+        if not reference.steps or reference.steps[0] not in names:
+            return f"Write {' or '.join(f'{root}.{name}' for name in names)}."
+    if root == "caller":
+        return "Only an action can use caller."
+    block = declared(config, reference) if root in ("resource", "data") else None
+    if not block or "store" in block.body:  # that gives it attributes which we do not know
+        return ""
+    if use.explicit and reference.steps[1:]:
+        return f'"depends_on" takes whole resources, not attributes. Write {reference.target}.'
+    if block is use.block and "postcondition" in use.path:
+        return f"{reference.target} cannot name itself. Use self instead."
+    steps = reference.steps[int(reference.indexed):]
+    is_splat = reference.steps[:1] == ("*",)
+    return "" if is_splat else attribute_fault(block.type, steps, reference.text)
+
+
+def attribute_fault(type_name: str, steps: Path, text: str) -> str:
+    """Return why the objects of a type have nothing at some steps, or "" if they may have."""
+    attributes = unknown_object(type_name)
+    if len(steps) == 1 and steps[0] in attributes:  # nearly all references are like this
+        return ""
+    try:
+        follow(attributes, [*takewhile(lambda step: step != "*", steps)], text)
+    except InvalidValue as error:
+        return error.diagnostics[0].detail
+    return ""
+
+
+FLAWS_OF_KIND: dict[str, Callable[[Config, Block], Flaws]] = {
+    "variable": variable_flaws, "terraform": settings_flaws, "provider": provider_flaws,
+    "resource": resource_flaws, "data": resource_flaws, "module": call_flaws,
+    "moved": move_flaws, "removed": move_flaws}
+
+
+def is_plain_resource(block: Block) -> bool:
+    """Return whether a block is a resource with nothing but the arguments of its type."""
+    return block.kind == "resource" and block.body.keys().isdisjoint(META_ARGUMENTS)
+
+
+def word_errors(config: Config) -> Iterator[Diagnostic]:
+    """Yield what OpenTofu refuses to load in a module, beyond what ``check_names`` finds."""
+    for block in [*config.blocks.values(), *config.others]:
+        for use in config.uses.get(block.address, ()) if block.kind != "import" else ():
+            if fault := reference_fault(config, use):
+                summary = "Unsupported attribute" if "not exist" in fault else "Invalid reference"
+                yield Diagnostic(summary, fault, use.spot, address=block.address)
+        if is_plain_resource(block):  # ``parse_resource`` has seen all that it has
+            continue
+        flaws = list(form_flaws(block, block.kind))
+        if block.kind in ("variable", "output", "provider") and not flaws:
+            flaws += literal_flaws(block)
+        if block.kind in FLAWS_OF_KIND and not flaws:
+            flaws += FLAWS_OF_KIND[block.kind](config, block)
+        yield from (wrong(block, *flaw) for flaw in flaws)
+    for block in config.overrides:
+        yield from (wrong(block, *flaw) for flaw in override_flaws(block))
+
+
+def release_remarks(config: Config) -> Iterator[Diagnostic]:
+    """Yield a warning for each constraint that rules out the releases which we behave like."""
+    for block in config.of_kind("terraform"):
+        wanted = str(block.body.get("required_version", ""))
+        if not any(module_allows(wanted, each) for each in (TERRAFORM_VERSION, TOFU_VERSION)):
+            yield wrong(block, ("required_version",), "required_version is not met",
+                        f"minigraph behaves like OpenTofu {TOFU_VERSION}, which would stop here."
+                        " It goes on all the same.")
+    asked = [(name, block, (*path, "version") if isinstance(needs, dict) else path)
+             for name, (block, path, needs) in provider_requirements(config).items()]
+    asked += [(block.name, block, ("version",)) for block in config.of_kind("provider")]
+    for name, block, path in asked:
+        source = source_of_provider(config, name)
+        version, is_left_out = written_part(block.body, path)
+        release = PROVIDER_RELEASES.get(source)
+        if release and not is_left_out and not allows(str(version), release):
+            yield wrong(block, path, f"The version of {source} is not met",
+                        f"minigraph has a provider of its own, which behaves like {release}.")
+
+
+def dropped_attributes(written: Value, kind: Value, path: Path) -> Iterator[Path]:
+    """Yield the path of each attribute that is written down, but is not in an object's type."""
+    if isinstance(written, COLLECTIONS) and isinstance(kind, COLLECTIONS) and has_shape(kind):
+        for step in written if isinstance(written, dict) else range(len(written)):
+            if isinstance(kind, ObjectType) and is_name(str(step)) and step not in kind:
+                yield (*path, step)
+            else:
+                yield from dropped_attributes(written[step], inner_type(kind, step), (*path, step))
+
+
+def value_remarks(variable: Block, block: Block, name: str) -> Flaws:
+    """Yield the warnings about an argument that gives a variable its value."""
+    if "deprecated" in variable.body and block is not variable:
+        yield (name,), f"{variable.address} is deprecated", text_at(variable, "deprecated")
+    for path in dropped_attributes(block.body[name], type_in(type_tree(variable)), (name,)):
+        yield (path, "Attribute is ignored",
+               f'The type of {variable.address} has no attribute "{path[-1]}" in this place.')
+
+
+def block_remarks(scope: Scope, block: Block) -> Flaws:
+    """Yield the warnings about the words of one block."""
+    config = scope.config
+    newer = NEWER_WORDS.get(block.kind, ())
+    paths: list[Path] = [(name,) for name in newer if name in block.body]
+    if block.kind == "language":
+        paths.append(())
+    for _, settings, place in nested_blocks(block.body, "lifecycle"):
+        paths += [(*place, name) for name in newer if name in settings]
+    for path in paths:
+        yield (path, f'OpenTofu {TOFU_VERSION} does not know "{path[-1] if path else block.kind}"',
+               "That release would stop here, but a later one or Terraform may take it.")
+    if block.kind == "terraform" and scope.parent:
+        for name in block.body.keys() & {"backend", "cloud", "encryption"}:
+            yield (name,), f'"{name}" is ignored', "Only the root module says where the state is."
+    if block.kind == "variable" and "default" in block.body:
+        yield from value_remarks(block, block, "default")
+    child = config.modules.get(block.address)
+    for variable in child.of_kind("variable") if child else ():
+        if variable.name in block.body:
+            yield from value_remarks(variable, block, variable.name)
+
+
+def word_warnings(scopes: Iterable[Scope]) -> Iterator[Diagnostic]:
+    """Yield the warnings about the words of all modules, which have to be free of errors."""
+    for scope in {id(scope.config): scope for scope in scopes}.values():
+        config = scope.config
+        yield from release_remarks(config)
+        for block in filterfalse(is_plain_resource, [*config.blocks.values(), *config.others]):
+            yield from (wrong(block, *flaw) for flaw in block_remarks(scope, block))
+        for block in config.overrides:
+            for _, settings, path in nested_blocks(block.body, "lifecycle"):
+                for name in settings.keys() - set(LIFECYCLE_OVERRIDES):
+                    yield wrong(block, (*path, name), f'"{name}" is ignored',
+                                "An override cannot change it. Set it in the original block.")
+        yield from deprecated_outputs(config)
+
+
+def deprecated_outputs(config: Config) -> Iterator[Diagnostic]:
+    """Yield a warning for each use of an output that its module has marked as deprecated."""
+    for use in itertools.chain(*config.uses.values()) if config.modules else ():
+        child = config.modules.get(use.reference.target)
+        output = child.blocks.get(f"output.{output_name(use.reference)}") if child else None
+        if output and "deprecated" in output.body:
+            yield Diagnostic(f"{use.reference.text} is deprecated", text_at(output, "deprecated"),
+                             use.spot, address=use.block.address)
+
+
+def input_warnings(config: Config) -> Iterator[Diagnostic]:
+    """Yield the warnings about the values that the root module gets from outside."""
+    inputs = config.inputs
+    for name, given in inputs.variables.items():
+        variable = config.blocks.get(f"var.{name}")
+        if variable:
+            holder = Block("", "file", {name: given.value}, Spot(""))
+            for path, summary, detail in value_remarks(variable, holder, name):
+                yield Diagnostic(summary, f"{inputs.place(name, path[1:])}: {detail}")
+        elif given.file:
+            yield Diagnostic(f'There is no variable "{name}"', f"{inputs.place(name)} sets it, but"
+                             " the root module does not declare it.")
+
+
+# --- validating a stack of the four types ---------------------------------------------
+# for_each = var.names, where that is a list  ->  Diagnostic("Invalid for_each argument", ...)
+
+
+class ValidatingModule(EngineModule):
+    """Evaluates each block of a module once, as "tofu validate" does.
+
+    Of a variable, an object or an output of another module, it knows only the type. So an error
+    that it finds is there with any values, also in a block that has no instances.
+    """
+
+    def __init__(self, config: Config, inputs: Inputs) -> None:
+        super().__init__(config, inputs)
+        # Like any question, this reads only the files of the repository.
+        self.functions = {**PlanFiles(inputs.directory).functions(), **inputs.files.functions()}
+        self.known_before["workspace"] = Unknown(STRING)
+        self.faulty: set[str] = set()  # the blocks that have errors in their words
+        for block in config.of_kind(*RESOURCES):
+            if not repetition_of(block) and "store" not in block.body:
+                self.objects[block.address, None] = unknown_object(block.type), ()
+
+    def attribute(self, block: Block, key: Value, name: str) -> Value:
+        """Return an unknown value of the type that an attribute has."""
+        return unknown_object(block.type)[name]
+
+    def block_value(self, block: Block) -> Value:
+        """Return the value of a local or an output. Of any other block, return only its type."""
+        if block.address in self.faulty:
+            return Unknown()
+        if block.kind == "variable":
+            value = Unknown(declared_type(str(block.body.get("type", "any"))))
+            return Sensitive(value) if is_set(block, "sensitive") else value
+        if block.kind in RESOURCES:
+            return self.objects.get((block.address, None), (Unknown(), ()))[0]
+        child = self.config.modules.get(block.address)
+        if not child:
+            return super().block_value(block)
+        outputs = {each.name: ANY for each in child.of_kind("output")}
+        form = ListValue if "count" in block.body else Map
+        return Unknown(collection_type(form, outputs) if block.is_repeated else outputs)
+
+    def resolve(self, part: Part) -> Value:
+        """Return the value of a reference. Here a declared type is sure to be the true one."""
+        if isinstance(part, Reference) and part.root in ("var", "module"):
+            try:
+                return ModuleInstance.resolve(self, part)
+            except NotComputed:
+                raise InvalidValue("Unsupported attribute", "a list takes an index such as [0], and"
+                                   " a set takes neither an index nor a name") from None
+        return ModuleInstance.resolve(self, part)
+
+    def bound_in(self, block: Block, key: Value) -> Bound:
+        """Return unknown values for ``each``, ``count`` and ``self``."""
+        return ANY_INSTANCE if repetition_of(block) else UNBOUND
+
+    def compute_splat(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of a[*].b. If the elements of a have a type, it has to have b."""
+        items = self.operand(node.parts[0], bound)
+        if isinstance(items, Unknown) and isinstance(items.sample, ListValue):
+            self.compute(node.parts[1], {**bound, "*": Unknown(items.sample.element)})
+        return super().compute_splat(node, bound)
+
     def compute_call(self, node: Expression, bound: Bound) -> Value:
         """Return the value of f(a, b). That of a function which we lack is unknown."""
         if node.value in ("list", "map"):
             raise InvalidValue("Unsuitable value", f"this function is gone, so use to{node.value}()")
         is_lacking = node.value not in FUNCTION_NAMES or LACKING_FUNCTION.fullmatch(node.value)
         return Unknown() if is_lacking else super().compute_call(node, bound)
+
+    def uncomputed(self, node: Expression, bound: Bound) -> Value:
+        """Raise a warning for what a plan could not compute. A file out of our reach is unknown."""
+        try:
+            return Unknown() if node.value in FILE_FUNCTIONS else super().uncomputed(node, bound)
+        except Uncomputable as error:
+            error.diagnostics = [each._replace(severity="warning") for each in error.diagnostics]
+            raise
+
+    def template(self, text: str, bound: Bound = UNBOUND) -> Value:
+        """Evaluate a template. One that is beyond our limits is unknown, and a plan reports it."""
+        try:
+            return super().template(text, bound)
+        except LimitReached:
+            return Unknown()
+
+    def compute_template(self, node: Expression, bound: Bound) -> Value:
+        """Return the value of "a-${b}". OpenTofu does not look at the type of an unknown b."""
+        pieces = [self.operand(part, bound) for part in node.parts]
+        return joined_text([Unknown() if isinstance(piece, Unknown) else stringify(piece, part.text)
+                            for piece, part in zip(pieces, node.parts)])
+
+    def check_repetition(self, block: Block) -> None:
+        """Raise an error if count or for_each is wrong whatever the variables are."""
+        path = repetition_of(block)
+        value = self.argument(block, path) if path else None
+        sample = sample_of(value)
+        if path == ("count",):
+            if not may_convert(sample, NUMERIC):
+                raise self.error(block, path, "Invalid count argument", "A number is required.")
+            value = unmarked(value)
+        elif isinstance(value, Unknown) and sample is not None:
+            value = sample  # if that is wrong, then so is any value of its type
+        has_open_keys = isinstance(value, Unknown) or (
+            isinstance(value, SetValue) and not is_known(value))
+        if block.is_repeated and not has_open_keys:
+            with suppress(LimitReached):
+                self.instances_from(block, path, value)
+
+    def check_passed_values(self, call: Block) -> None:
+        """Raise an error if a call passes a value that a variable cannot take."""
+        config = cast(Config, self.config.modules[call.address])
+        child = EngineModule(config, self.inputs, self, call)
+        for variable in config.of_kind("variable"):
+            value = child.value_of(variable) if variable.name in call.body else UNKNOWN
+            if "validation" in variable.body and is_known(value):
+                inside = ValidatingModule(config, self.inputs)
+                inside.call = call
+                inside.work.values[inside, variable.address] = value
+                inside.check_conditions(variable, "validation")
+
+    def check_block(self, block: Block, resource: Resource | None, is_in_root: bool) -> None:
+        """Raise the errors that one block has with any values."""
+        if block.kind in ("module", *RESOURCES):
+            self.check_repetition(block)
+        if resource:
+            evaluate_arguments(self, resource, self.bound_in(block, None))
+        elif block.kind == "module":
+            self.check_passed_values(block)
+        elif block.kind in ("variable", "local", "output"):
+            self.settle(block)
+        if block.kind == "output" and is_in_root:
+            refuse_exposed_secret(block, self.value_of(block))
+        for kind in ("validation", *CONDITIONS) if block.kind not in ("local", "module") else ():
+            for path in condition_paths(block, kind):
+                own = {"self": unknown_object(block.type)} if resource else UNBOUND
+                for name in ("condition", "error_message"):
+                    self.argument(block, (*path, name), None, own)
+
+
+ANY_INSTANCE = {"each": {"key": Unknown(STRING), "value": Unknown()},
+                "count": {"index": Unknown(NUMERIC)}}
+
+
+def is_of_four_types(config: Config) -> bool:
+    """Return whether a stack is whole, and has only resources and values that the engine knows."""
+    is_in_unit = config.inputs.generated or config.inputs.files.overlay
+    scopes = scopes_in(config)
+    if is_in_unit or any(module.problems for module in modules_of(scopes)):
+        return False
+    return not any(each.what in BEYOND_SCHEMAS for scope in scopes for each in outside(scope))
+
+
+def value_problems(module: ValidatingModule, blocks: Iterable[Block],
+                   is_root: bool) -> Iterator[Diagnostic]:
+    """Yield the errors that some blocks of a module have, whatever its variables are."""
+    budget = module.work.steps
+    for block in blocks:
+        resource = None
+        if block.kind in RESOURCES:
+            resource, problems = parse_resource(module.config, block)
+            yield from problems
+            if problems:
+                continue
+        module.work.steps = budget
+        try:
+            if block.address not in module.faulty:
+                module.check_block(block, resource, is_root)
+        except MinigraphError as error:
+            yield from at_fault(error, block.address, block)
+
+
+def stack_problems(config: Config, causes: Causes, is_planned: bool = False) -> list[Diagnostic]:
+    """Return the errors in a stack of the four types, and a warning for what we cannot compute.
+
+    If all of it ``is_planned`` next, that will show the errors of the root's plain resources.
+    """
+    found = []
+    modules = {each: ValidatingModule(each, config.inputs)
+               for each in modules_of(causes.scopes.values())}
+    for each, module in modules.items():
+        problems = check_names(each)
+        known = {item.spot._replace(near="") for item in problems if item.spot}
+        problems += [item for item in word_errors(each)
+                     if item.spot and item.spot._replace(near="") not in known]
+        module.faulty = {item.address for item in problems}
+        found += problems
+    unsound = {each for each, module in modules.items() if module.faulty}
+    for each, module in modules.items():
+        module.faulty |= {call for call, child in each.modules.items() if child in unsound}
+        blocks: Iterable[Block] = each.blocks.values()
+        if is_planned and each is config:
+            blocks = filterfalse(is_plain_resource, blocks)
+        found += value_problems(module, blocks, each is config)
+    try:
+        if not found:
+            local_backend_path(modules[config])
+    except MinigraphError as error:
+        found += error.diagnostics
+    return placed(found, config.sources)
+
+
+def stack_warnings(config: Config, causes: Causes) -> list[Diagnostic]:
+    """Return the warnings about a stack of the four types that has no errors."""
+    found = [*word_warnings(causes.scopes.values()), *input_warnings(config)]
+    return placed((item._replace(severity="warning") for item in found), config.sources)
+
+
+def refuse_invalid(config: Config, deps: Deps, causes: Causes, is_planned: bool) -> None:
+    """Raise the loop or the errors of a stack of the four types, if it has any."""
+    cycle = cycle_error(config, deps, causes)
+    if cycle:
+        raise cycle
+    if errors := errors_among(stack_problems(config, causes, is_planned)):
+        raise ConfigError(errors)
+
+
+def check_strictly(config: Config, causes: Causes) -> list[Diagnostic]:
+    """Return all that validate says of a stack of the four types that has no loop."""
+    found = config.inputs.problems + stack_problems(config, causes)
+    return found if errors_among(found) else found + stack_warnings(config, causes)
+
 
 # --- the change of one object ---------------------------------------------------------
 # prior {"input": 1}, arguments {"input": 2}  ->  Change("terraform_data.a", ..., "update", ...)
@@ -11518,6 +12322,7 @@ class OutputChange(NamedTuple):
     after: Value
     sensitive_before: bool = False
     sensitive_after: bool = False
+    deprecated: str = ""  # what the output says to use in its place
 
 
 def changes_only_marks(change: Change) -> bool:
@@ -11525,14 +12330,19 @@ def changes_only_marks(change: Change) -> bool:
     return change.verb == "update" and same(change.before, change.after)
 
 
-def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
-    """Return the names of the attributes to hide, with those that hold a copy of a hidden one."""
-    names = {str(path[0]) for path in paths}
+def hidden_parts(type_name: str, paths: Iterable[Path]) -> set[Path]:
+    """Return the paths to the parts of an object to hide, with the copies of hidden ones."""
+    found = set(paths)
     if type_name in SCHEMAS:
-        names |= schema_of(type_name).sensitive
-    if type_name == "random_pet" and names & {"prefix", "separator"}:
-        names.add("id")
-    return names | {"output"} if "input" in names else names
+        found.update((name,) for name in schema_of(type_name).sensitive)
+    if type_name == "random_pet" and found & {("prefix",), ("separator",)}:
+        found.add(("id",))
+    return found | {("output", *path[1:]) for path in found if path[0] == "input"}
+
+
+def hidden_names(type_name: str, paths: Iterable[Path]) -> set[str]:
+    """Return the names of the attributes of which something is hidden."""
+    return {str(path[0]) for path in hidden_parts(type_name, paths)}
 
 
 def with_unknown_computed(type_name: str, args: Attributes,
@@ -11561,21 +12371,53 @@ def hidden_paths(type_name: str, paths: Iterable[Path]) -> tuple[Path, ...]:
     return tuple(found[text] for text in sorted(found))
 
 
-def without_ignored(resource: Resource, args: Attributes, prior: Instance) -> Attributes:
-    """Return the arguments, with everything listed in ignore_changes reset to its prior value."""
+def misspelled_step(attributes: Attributes, path: Path) -> int:
+    """Return the number of the step at which OpenTofu loses a path of a lifecycle, or 0.
+
+    Unlike an expression, such a path needs a dot for an object, and brackets for a map.
+    """
+    for number, step in enumerate(path[1:], 1):
+        value, rest = written_part(attributes, path[:number])
+        holder = sample_of(value)
+        if isinstance(holder, dict) and isinstance(step, str) and not rest:
+            if isinstance(holder, Map) != isinstance(step, BracketKey):
+                return number
+    return 0
+
+
+def ignored_parts(resource: Resource, args: Attributes, prior: Instance) -> list[Path]:
+    """Return what ignore_changes keeps of an object, by processIgnoreChangesIndividual of OpenTofu.
+
+    1. A key in brackets at the end stands for one entry of a map, but for all of anything else.
+    2. Apart from that, a path that is spelled in the wrong way keeps nothing.
+    """
+    found = []
     for path in resource.ignored:
+        if isinstance(path[-1], BracketKey):
+            holder, _ = written_part(args, path[:-1])
+            is_map = isinstance(sample_of(holder), Map) or (
+                schema_of(resource.type).kinds[path[0]] == "map")
+            path = path if is_map else path[:-1]
+        if not any(misspelled_step(side, path) for side in (args, prior.attributes)):
+            found.append(path)
+    return found
+
+
+def without_ignored(args: Attributes, ignored: Sequence[Path], prior: Instance) -> Attributes:
+    """Return the arguments, with each ignored part reset to its prior value."""
+    for path in ignored:
         if path[0] in args:
             args = {**args, path[0]: with_prior(args[path[0]], prior.attributes[path[0]], path[1:])}
     return args
 
 
-def marks_after_update(resource: Resource, written: Sequence[Path],
+def marks_after_update(ignored: Sequence[Path], written: Sequence[Path],
                        prior: Sequence[Path]) -> Sequence[Path]:
     """Return the sensitive paths of an object that stays. What is ignored keeps its old mark."""
-    if not resource.ignored:
+    if not ignored:
         return written
-    return [*(path for path in written if not is_under(path, resource.ignored)),
-            *(path for path in prior if is_under(path, resource.ignored))]
+    return [*(path for path in written if not is_under(path, ignored)),
+            *(path for path in prior if is_under(path, ignored))]
 
 
 def with_prior(value: Value, prior: Value, path: Path) -> Value:
@@ -11618,8 +12460,9 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | No
     """
     written, paths = evaluate_arguments(evaluator, resource, bound)
     was_hidden = hidden_paths(resource.type, prior.sensitive) if prior else ()
-    hidden = hidden_paths(resource.type, marks_after_update(resource, paths, was_hidden))
-    args = without_ignored(resource, written, prior) if prior else written
+    ignored = ignored_parts(resource, written, prior) if prior else []
+    hidden = hidden_paths(resource.type, marks_after_update(ignored, paths, was_hidden))
+    args = without_ignored(written, ignored, prior) if prior else written
     before = prior.attributes if prior else {}
     changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
     forced = [] if not prior or prior.tainted else [
@@ -11878,7 +12721,16 @@ class Plan:
     @cached_property
     def host(self) -> str:
         """The registry from which the providers of new objects come."""
-        return provider_host(self.before_refresh)
+        return self.locked_host or provider_host(self.before_refresh)
+
+    @cached_property
+    def locked_host(self) -> str:
+        """The registry that the lock file names for our providers, or "" if it names none."""
+        for found in nested_blocks(lock_file_of(self.stack.config).body, "provider", 1):
+            host, _, source = found.labels[0].partition("/")
+            if host in PUBLIC_REGISTRIES and source in PROVIDER_RELEASES:
+                return host
+        return ""
 
     @cached_property
     def forgotten(self) -> set[str]:
@@ -11960,11 +12812,9 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     plan = Plan(stack, state, options, cwd, files)
     plan.deps, causes = config_graph(stack.config)
     evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
-    if options.refresh or options.mode != "destroy":
-        # Planning finds errors only in the values it evaluates. If it may skip any, check them now.
-        unseen = (plan.partial or not evaluates or options.mode == "refresh-only"
-                  or any(resource.triggers for resource in stack.resources.values()))
-        plan.warnings += validated(stack.config, plan.deps, causes, values=unseen)
+    is_new = files is None  # a saved plan has been validated, by the rules of its own release
+    if is_new:
+        plan.warnings += check_before_planning(plan, causes, evaluates)
     move_objects(plan, causes)
     add_deleted_blocks(plan.deps, [*plan.prior.objects, *plan.prior.deposed])
     plan.configured = resource_graph(plan.deps)
@@ -11973,12 +12823,12 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     failed = refresh(plan, read) if options.refresh else set()
     if evaluates:
         plan_nodes(plan, failed, read)
-    if plan.errors:  # if the configuration itself has errors, raise those instead
-        validated(stack.config, plan.deps, causes, values=True)
+    if plan.errors and is_new:  # if the configuration itself has errors, raise those instead
+        refuse_invalid(stack.config, plan.deps, causes, is_planned=False)
     plan.errors += misplaced_moves(plan)
-    plan.warnings += plan_warnings(plan)
     if options.mode == "destroy":
         plan_destroy(plan)
+    plan.warnings += plan_warnings(plan)
     listed = {change.address for change in plan.changes}  # this lacks what is read already
     plan.moves = {new: old for new, old in plan.moves.items() if new in listed or not is_data(new)}
     if not plan.partial:
@@ -11990,6 +12840,19 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     plan.outputs.sort(key=lambda change: change.name)
     plan.errors = placed(plan.errors, stack.config.sources)
     return plan
+
+
+def check_before_planning(plan: Plan, causes: Causes, evaluates: bool) -> list[Diagnostic]:
+    """Raise the errors that planning itself might not come to, or else return the warnings."""
+    config = plan.stack.config
+    if plan.mode == "destroy" and not plan.options.refresh:  # that needs no value at all
+        modules = modules_of(causes.scopes.values())
+        if errors := [each for module in modules for each in word_errors(module)]:
+            raise ConfigError(placed(errors, config.sources))
+        return []
+    is_whole = evaluates and not plan.partial and plan.mode != "refresh-only"
+    refuse_invalid(config, plan.deps, causes, is_planned=is_whole)
+    return stack_warnings(config, causes)
 
 
 def move_objects(plan: Plan, causes: Causes) -> None:
@@ -12023,11 +12886,9 @@ def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
     first: dict[Value, Move] = {}
     for move, block in moves_in(causes.config).items():
         old, new = move.old, move.new
-        is_address = all(OBJECT_ADDRESS.fullmatch(str(side)) for side in (old, new))
-        if not is_address or old.kind != new.kind:
+        if old.kind != new.kind:
             yield Diagnostic("Invalid moved block", '"from" and "to" have to name two modules, or'
-                             " two resources of one type, with keys that are written out.",
-                             block.spot)
+                             " two resources of one type.", block.spot)
         for end in (("from", move.home, old), ("to", move.home, new)):
             rival = first.setdefault((*end, move.is_whole), move)
             if rival != move:
@@ -12035,16 +12896,9 @@ def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
                                  f" {rival.new}. Remove one of the two.", block.spot)
     for move, block in moves_in(causes.config, "removed").items():
         name = move.old.block
-        destroy = settings_of(block.body, "lifecycle").get("destroy", False)
-        if str(move.old) != name or not OBJECT_ADDRESS.fullmatch(name) or is_data(name):
-            detail = '"from" has to name a resource or a module, without a key.'
-        elif causes.block_of(".".join([*move.home, name])):
-            detail = f"{name} is still declared. Delete its block, or this one."
-        elif destroy not in list(TRUTHS):  # the value may be unhashable
-            detail = "Set destroy to true or false."
-        else:
-            continue
-        yield Diagnostic("Invalid removed block", detail, block.spot)
+        if causes.block_of(".".join([*move.home, name])):
+            yield Diagnostic("Invalid removed block",
+                             f"{name} is still declared. Delete its block, or this one.", block.spot)
 
 
 def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
@@ -12082,7 +12936,7 @@ def failed_checks(plan: Plan) -> list[Diagnostic]:
 
 
 def unmatched_options(plan: Plan) -> Iterator[Diagnostic]:
-    """Yield a warning for each address in an option that names nothing. For -exclude, raise it."""
+    """Yield a warning for each address in an option that names nothing, or raise it."""
     options = plan.options
     objects = {*plan.slots, *plan.after_moves.objects, *plan.after_moves.deposed,
                *plan.moves.values()}
@@ -12104,9 +12958,17 @@ def unmatched_options(plan: Plan) -> Iterator[Diagnostic]:
                       if is_part(node, [without_keys(address)])]
             if blocks and (plan.errors or plan.kept.isdisjoint(blocks)):
                 continue  # the plan has not listed their instances
-            if option == "exclude":
+            if option == "exclude" and may_spare_too_little(plan, without_keys(address)):
                 raise MinigraphError(problem)
             yield problem
+
+
+def may_spare_too_little(plan: Plan, block: str) -> bool:
+    """Return whether a misspelled -exclude could let the very object go that it should keep."""
+    if block not in plan.stack.blocks:
+        return True
+    destroyed = [change.address for change in plan.changes if change.verb in ("delete", "replace")]
+    return any(is_part(without_keys(address), [block]) for address in destroyed)
 
 
 def is_singled_out(address: str, names: Sequence[str]) -> bool:
@@ -12115,7 +12977,7 @@ def is_singled_out(address: str, names: Sequence[str]) -> bool:
 
 
 def plan_warnings(plan: Plan) -> list[Diagnostic]:
-    """Return warnings about options and variables, and about objects that minigraph does not plan.
+    """Return warnings about options and moves, and about objects that minigraph does not plan.
 
     If a block would make such an object a second time, that is an error.
     """
@@ -12126,15 +12988,14 @@ def plan_warnings(plan: Plan) -> list[Diagnostic]:
             "Resource targeting is in effect", "This plan leaves out a part of the configuration."
             " Plan again without -target and -exclude afterwards."))
     found += unmatched_options(plan)
-    for name, given in config.inputs.variables.items():
-        if given.file and f"var.{name}" not in config.blocks:
-            found.append(Diagnostic(f'There is no variable "{name}"', f"{config.inputs.place(name)}"
-                                    " sets it, but the root module does not declare it."))
     for name, settings in removed_blocks(config).items():
         if "destroy" not in settings:
             found.append(Diagnostic(
                 f"The removed block of {name} does not say what to do", "minigraph and tofu forget"
                 " its objects, but terraform destroys them. Add lifecycle { destroy = false }."))
+    found += placed((each for slot in plan.slots.values()
+                     if slot.resource.triggers or slot.resource.ignored
+                     for each in misspelled_paths(slot)), config.sources)
     moves = indexed_moves(config)
     for change in plan.changes if moves else ():
         new = str(moved_address(read_address(change.address), moves))
@@ -12355,11 +13216,13 @@ def trigger_steps(slot: Slot, use: Use) -> Path:
     steps: Path = ()
     while node.kind == "index":
         node, index = node.parts
-        steps = (slot.module.compute(index, slot.bound), *steps)
-    if node.kind != "reference" or not all(type(step) in (str, int) for step in steps):
-        raise ConfigError("Invalid reference", "replace_triggered_by takes addresses, whose keys"
-                          " are written out, or are count.index or each.key.")
-    return (*node.value.steps, *steps)
+        step = slot.module.compute(index, slot.bound)
+        is_key = type(step) is str and not index.text.startswith(".")
+        steps = (BracketKey(step) if is_key else step, *steps)
+    if node.kind != "reference" or not all(isinstance(step, (str, int)) for step in steps):
+        raise ConfigError("Invalid reference", TRIGGER_FORM)
+    written = spelled_steps(node.value.text)
+    return (*written[len(written) - len(node.value.steps):], *steps)
 
 
 def is_triggered(slot: Slot, new: bool) -> bool:
@@ -12380,6 +13243,7 @@ def trigger_fires(slot: Slot, use: Use, new: bool) -> bool:
     1. A block with count or for_each counts if any of its objects is updated or replaced.
     2. As in OpenTofu 1.13, creating a single resource counts, unless both objects are new.
     3. So does adding or removing an attribute. One that is missing on both sides is an error.
+    4. A path that is spelled in the wrong way finds nothing, and so no change.
     """
     module = slot.module
     block = module.config.blocks[use.reference.target]
@@ -12397,13 +13261,46 @@ def trigger_fires(slot: Slot, use: Use, new: bool) -> bool:
     if change.verb == "create":
         return not (new or block.is_repeated)
     found = []
-    for side in (change.before, change.after):
+    sides = [side for side in (change.before, change.after)
+             if not misspelled_step(side or {}, steps)]
+    for side in sides:
         with suppress(MinigraphError, *CORNERS):
-            found.append(follow(side, steps))
+            found.append(follow(side, [str(step) for step in steps]))
+    if not found and len(sides) < 2:
+        return False
     if not found:
         raise ConfigError("Unsupported attribute", f"{change.address}{steps_text(steps)} does not"
                           " exist, neither before the change nor after it.")
     return not steps or len(found) == 1 or not same(*found)
+
+
+def misspelled_paths(slot: Slot) -> Iterator[Diagnostic]:
+    """Yield a warning for each path in a lifecycle that does not do what it seems to say."""
+    module, resource, key = slot
+    block = resource.block
+    entries = []  # each has its place in the block, the object that it is about, and its steps
+    for use in resource.triggers:
+        if target := declared(module.config, use.reference):
+            with suppress(MinigraphError):  # the plan has that error, or leaves the object out
+                steps = trigger_steps(slot, use)
+                own_key, *path = steps if target.is_repeated and steps else (None, *steps)
+                entries.append((use.path, (target.address, own_key), tuple(path)))
+    for _, _, place in nested_blocks(block.body, "lifecycle"):
+        entries += [((*place, "ignore_changes", number), (block.address, key), path)
+                    for number, path in enumerate(resource.ignored)]
+    for place, which, steps in entries:
+        attributes, _ = module.objects.get(which, ({}, ()))
+        if number := misspelled_step(attributes, steps):
+            holder = steps_text(steps[:number])[1:]
+            step = steps[number]
+            is_object = isinstance(step, BracketKey)
+            effect = "never fires" if "replace_triggered_by" in place else "ignores nothing"
+            if is_object and "ignore_changes" in place and number == len(steps) - 1:
+                effect = f"ignores all of {holder}"
+            right = f"an object, so write .{step}" if is_object else (
+                f"a map, so write {key_text(step)}")
+            yield wrong(block, place, f"This entry {effect}",
+                        f"That is what the real tools make of it too. {holder} is {right} here.")
 
 
 def guard(plan: Plan, change: Change) -> None:
@@ -12425,19 +13322,18 @@ def plan_output(plan: Plan, name: str) -> OutputChange:
     output = plan.stack.blocks[f"output.{name}"]
     sensitive = TRUTHS[output.body.get("sensitive", False)]
     plan.settle(output.address)
-    marks: set[Path] = set()
-    after = unmarked(without_marks(plan.evaluator.value_of(output), (), marks))
-    if marks and not sensitive:
-        raise ConfigError(Diagnostic(
-            "Output refers to sensitive values",
-            "Set sensitive = true in the output to confirm that this is intended.", output.spot))
+    refuse_exposed_secret(output, plan.evaluator.value_of(output))
+    after = unmarked(without_marks(plan.evaluator.value_of(output), (), set()))
+    check_depth(after, output, ("value",))
+    deprecated = text_at(output, "deprecated")
     stored = plan.before_refresh.outputs.get(name)
-    plan.prior.set_output(name, after, sensitive)
+    plan.prior.set_output(name, after, sensitive, deprecated)
     if not stored:
         verb = "noop" if after is None else "create"
-        return OutputChange(name, verb, None, after, False, sensitive)
-    verb = "noop" if stored.sensitive == sensitive and same(stored.value, after) else "update"
-    return OutputChange(name, verb, stored.value, after, stored.sensitive, sensitive)
+        return OutputChange(name, verb, None, after, False, sensitive, deprecated)
+    is_as_stored = (stored.sensitive, stored.extra.get("deprecated", "")) == (sensitive, deprecated)
+    verb = "noop" if is_as_stored and same(stored.value, after) else "update"
+    return OutputChange(name, verb, stored.value, after, stored.sensitive, sensitive, deprecated)
 
 
 def plan_leftovers(plan: Plan, addresses: list[str]) -> None:
@@ -13450,6 +14346,7 @@ def write_safely(file: StateFile, state: State, backup: str = "",
 
 FIRST_PLAN = b'{"minigraph_plan":1,'  # the first bytes of a saved plan in format 1
 SECOND_PLAN = b'{"minigraph_plan": 2, "digest": "'  # format 2 was written up to release 1.7.0
+THIRD_PLAN = b'{"minigraph_plan": 3, "digest": "'  # and format 3 up to 1.8.1
 
 
 def entries_of_first_release(known: bytes, header: Document,
@@ -13758,10 +14655,16 @@ class Apply:
         """The steps whose objects get create_before_destroy in the state.
 
         In OpenTofu, a new or updated object inherits that only from another step of the same run.
+        To check the conditions of an object that stays is such a step too.
         """
+        plan = self.plan
         steps = self.graph.steps
+        checked = [node for node, resource in plan.stack.resources.items()
+                   if resource.create_before_destroy and has_conditions(resource.block)]
+        has_objects = {*map(without_keys, plan.slots)} if checked else set()
+        needed = reachable(plan.configured, *has_objects.intersection(checked))
         asking = {name for name, step in steps.items() if not step.destroys and (
-            self.plan.slots[name].resource.create_before_destroy
+            plan.slots[name].resource.create_before_destroy or without_keys(name) in needed
             or step.change.verb == "replace" and step.change.create_before_destroy)}
         destroys = {name for name, step in steps.items() if step.destroys}
         return asking | reachable(self.graph.deps, *asking,
@@ -13794,6 +14697,8 @@ class Apply:
         plan = self.plan
         for _, _, instance in self.state.every_object():
             self.own(instance, 1)
+        if plan.locked_host:
+            use_registry(self.state, plan.locked_host)
         if plan.mode == "normal":
             self.needs = recorded_dependencies(plan, self.state)
             for change in plan.changes:
@@ -13801,6 +14706,9 @@ class Apply:
                     self.keep(change.address, self.needs[without_keys(change.address)])
                 elif change.verb == "forget":
                     self.state.take(change.address, change.deposed)
+        elif plan.mode == "destroy" and plan.partial:  # its refresh notes create_before_destroy
+            for address in plan.uses_configured & self.state.objects.keys():
+                self.keep(address, self.state.objects[address].dependencies)
         written = [(change.after or {}).get("filename") for change in plan.changed()]
         plan.files.begin_apply(name for name in written if isinstance(name, str))
         plan.evaluator.work.forget_unknowns()
@@ -13828,11 +14736,18 @@ class Apply:
         if new != old:
             self.state.put(new, address)
 
+    @cached_property
+    def deleted_blocks(self) -> set[str]:
+        """The blocks that only the state has, except for those whose objects are forgotten."""
+        plan = self.plan
+        forgotten = {without_keys(each.address) for each in plan.changes if each.verb == "forget"}
+        return plan.configured.keys() - plan.stack.resources.keys() - forgotten
+
     def lasting_needs(self, node: str) -> tuple[str, ...]:
         """Return what a new or updated object needs. That is no block which this run deletes."""
-        blocks = self.plan.stack.resources
-        has_deleted = len(self.plan.configured) > len(blocks)
-        return tuple(filter(blocks.get, self.needs[node])) if has_deleted else self.needs[node]
+        deleted = self.deleted_blocks
+        needs = self.needs[node]
+        return tuple(filterfalse(deleted.__contains__, needs)) if deleted else needs
 
     def weigh(self, node: str) -> float:
         """Estimate a step's duration in seconds: its sleep time, if known, plus a millisecond."""
@@ -14034,7 +14949,7 @@ class Apply:
                 except MinigraphError as error:
                     self.errors += error.diagnostics
                     continue
-            state.set_output(change.name, change.after, change.sensitive_after)
+            state.set_output(change.name, change.after, change.sensitive_after, change.deprecated)
 
     def save(self) -> None:
         """Write the state if anything in it has changed, and then remove the journal."""
@@ -18563,7 +19478,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 # === FORECAST =========================================================================
 # Makes the record of a plan from two revisions of a stack, and says what that leaves open.
 # Other parts use only these names:
-#   the forecast:  Forecast, FORECAST_SOURCE, lock_file_of, LOCK_FILE, sets_only_tags
+#   the forecast:  Forecast, FORECAST_SOURCE, sets_only_tags
 #   what it reads: reads_of, note_mentions
 #   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in, DROPPED,
 #                  hunks_between
@@ -19672,7 +20587,6 @@ class Assumption(Enum):
 # 4. Each old object that has no place any more is removed.
 
 FORECAST_SOURCE = PlanSource(has_state=False, orders_replacements=False, has_other_inputs=False)
-LOCK_FILE = ".terraform.lock.hcl"
 CHANGING = (Action.UPDATE, Action.DELETE_THEN_CREATE)  # what happens to an object that is edited
 AFTER_THE_PLAN = ("provisioner", "connection")  # only an apply evaluates these blocks
 TRIGGERED = ("replace_triggered_by",)  # the path of the Difference that such an entry makes
@@ -19779,12 +20693,6 @@ def blocks_with_objects(config: Config) -> list[str]:
     """Return the resources and data sources of a stack, and the modules that are not here."""
     deps, causes = shared_graph(config)
     return [node for node in sorted(deps) if is_resource(node) or node in causes.missing]
-
-
-def lock_file_of(config: Config) -> Settings:
-    """Return the lock file of a stack. It has no settings if there is none."""
-    inputs = config.inputs
-    return read_settings(inputs.disk, os.path.join(inputs.directory, LOCK_FILE))
 
 
 @cached_for_one_command
@@ -33449,13 +34357,30 @@ def ending_from_errors(text: str, planned: PlannedConfig) -> Ending:
 # Change("local_file.a", ..., "create", ...)  ->  {"address": "local_file.a", "change": {...}, ...}
 
 
+def as_far_as_known(value: Value) -> Value:
+    """Return the elements of a set that has unknown ones, as a real plan lists it, or the value.
+
+    For the evaluator such a set is unknown as a whole, because two elements may turn out equal.
+    """
+    operation = operation_of(value)
+    if operation not in ("toset", "setunion") or not isinstance(value.sample, SetValue):
+        return value
+    sets = [*map(as_far_as_known, value.recipe[1:])]
+    if not all(isinstance(each, list) for each in sets):
+        return value
+    items = [item for each in sets for item in each]
+    known = set_of([*filter(is_known, items)], value.sample)
+    return [*known, *filterfalse(is_known, items)]
+
+
 def known_part(value: Value) -> Value:
     """Strip the unknown parts of a value: drop them from objects, and make them null in lists."""
+    value = as_far_as_known(value)
     if isinstance(value, Unknown):
         return None
     if isinstance(value, dict):
         return {name: known_part(item) for name, item in value.items()
-                if not isinstance(item, Unknown)}
+                if not isinstance(as_far_as_known(item), Unknown)}
     return [known_part(item) for item in value] if isinstance(value, list) else plain(value)
 
 
@@ -33463,6 +34388,7 @@ def unknown_part(value: Value, inside: bool = False) -> Value:
     """Return which parts of a value are unknown: {"id": true}, or false if all of it is known."""
     if not inside and is_known(value):
         return False
+    value = as_far_as_known(value)
     if isinstance(value, dict):
         parts = {name: unknown_part(item, True) for name, item in value.items()}
         return {name: part for name, part in parts.items() if part is not False}
@@ -33471,13 +34397,28 @@ def unknown_part(value: Value, inside: bool = False) -> Value:
     return isinstance(value, Unknown)
 
 
+def marked_part(value: Value) -> Value:
+    """Return which parts of a value are sensitive: {"a": true, "b": [false]}."""
+    if isinstance(value, dict):
+        parts = {name: marked_part(item) for name, item in sorted(value.items())}
+        return {name: part for name, part in parts.items() if part is not False}
+    return [*map(marked_part, value)] if isinstance(value, list) else isinstance(value, Sensitive)
+
+
 def sensitive_part(type_name: str, attributes: Attributes | None,
-                   paths: Iterable[Path]) -> Value:
+                   paths: Collection[Path]) -> Value:
     """Return a sensitivity mask such as {"content": True}, or False if ``attributes`` is None."""
     if attributes is None:
         return False
-    hidden = dict.fromkeys(hidden_names(type_name, paths) & attributes.keys(), True)
-    return dict(sorted({**unknown_part(known_part(attributes), True), **hidden}.items()))
+    # A copy of a secret is hidden too, but there is nothing to hide while it is unknown.
+    hidden = [path for path in hidden_parts(type_name, paths)
+              if path in paths or not isinstance(attributes.get(path[0]), Unknown)]
+    return marked_part(with_marks(attributes, hidden))
+
+
+def under_mask(value: Value, mask: Value) -> Value:
+    """Return a value with the marks that ``marked_part`` has found in it."""
+    return with_marks(value, [path for path, part in written_parts(mask) if part is True])
 
 
 def object_head(address: str, provider: str) -> Document:
@@ -33534,7 +34475,9 @@ def object_form(address: str, raw: Document, provider: str) -> Document:
         name: value["value"] if value and schema and schema.kinds.get(name) == "dynamic" else value
         for name, value in (raw.get("attributes") or {}).items()}
     marks = json_text(raw.get("sensitive_attributes"))
-    paths = [(name,) for name in values if f'"{name}"' in marks]
+    paths: Collection[Path] = [(name,) for name in values if f'"{name}"' in marks]
+    if schema and "provider" not in raw:  # of another type, we hide the whole attribute
+        paths = read_paths(raw.get("sensitive_attributes"))
     return {
         **head, "schema_version": raw.get("schema_version", 0), "values": values,
         "sensitive_values": sensitive_part(head["type"], values, paths),
@@ -33616,47 +34559,102 @@ def output_change_form(change: OutputChange) -> Document:
         "before_sensitive": is_hidden(change), "after_sensitive": is_hidden(change)}
 
 
+def reference_forms(reference: Reference) -> list[str]:
+    """Return a reference, and each shorter one that it implies: a.b[0].c, a.b[0] and a.b."""
+    steps = [*takewhile(lambda step: step != "*", spelled_steps(reference.text))]
+    texts = accumulate((f".{step}" if type(step) is str else key_text(step) for step in steps),
+                       initial=reference.whole[0])
+    shortest = len(reference.whole) - len(reference.steps) if reference.target else 2
+    if reference.root == "module" and reference.indexed and len(steps) > 2:
+        shortest += 1  # the output of an instance implies that instance, but not the whole call
+    return [text.removeprefix("resource.") for text in [*texts][shortest - 1:]][::-1]
+
+
 def expression_form(config: Config, block: Block, name: str) -> Document:
-    """Return an argument as the "configuration" of a JSON plan has it."""
-    found = [text for use in config.uses[block.address] if use.path[0] == name
-             for text in (use.reference.text, use.reference.target) if text]
-    return {"constant_value": block.body[name], **present(references=found)}
+    """Return an argument as "Expression Representation" in OpenTofu's json-format page has it."""
+    found = [text for use in config.uses[block.address]
+             if use.path[0] == name and use.reference.root != "function"
+             for text in reference_forms(use.reference)]
+    value = UNKNOWN if found else constant_value(block.body[name])
+    return {"constant_value": plain(value)} if is_known(value) else present(references=found)
+
+
+def explicit_form(config: Config, block: Block) -> Document:
+    """Return the depends_on of a block, as a JSON plan has it."""
+    return present(depends_on=[reference_forms(use.reference)[0]
+                               for use in config.uses[block.address] if use.explicit])
 
 
 def arguments_form(config: Config, block: Block) -> Document:
     """Return the arguments of a resource or a module call, as a JSON plan has them."""
-    explicit = [use.reference.target for use in config.uses[block.address] if use.explicit]
     others = RESERVED if block.kind == "module" else META_ARGUMENTS
     return {
         "expressions": {name: expression_form(config, block, name)
                         for name in block.body if name not in others},
         **{f"{name}_expression": expression_form(config, block, name)
            for name in ("count", "for_each") if name in block.body},
-        **present(depends_on=explicit)}
+        **explicit_form(config, block)}
+
+
+def constraint_form(kind: Value) -> Value:
+    """Return a declared type as JSON. That of an object lists its optional attributes last."""
+    if isinstance(kind, TYPED_COLLECTIONS):
+        return [COLLECTION_FORMS[type(kind)], constraint_form(kind.element)]
+    if isinstance(kind, ObjectType):
+        optional = [sorted(kind.defaults)] if kind.defaults else []
+        return ["object", {name: constraint_form(kind[name]) for name in sorted(kind)}, *optional]
+    return ["tuple", [*map(constraint_form, kind)]] if isinstance(kind, list) else type_of(kind)
+
+
+def described_form(block: Block) -> Document:
+    """Return the keys that a variable and an output share in a JSON plan."""
+    return present(sensitive=is_set(block, "sensitive"), description=text_at(block, "description"),
+                   deprecated=text_at(block, "deprecated"))
+
+
+def variable_form(variable: Block) -> Document:
+    """Return a variable as the "configuration" of a JSON plan has it."""
+    form = described_form(variable)
+    with suppress(InvalidValue, NotComputed):  # an earlier release has saved plans with such faults
+        kind = type_in(type_tree(variable))
+        if kind is not ANY:
+            form["type"] = constraint_form(kind)
+        if "default" in variable.body:
+            form["default"] = known_part(convert(literal_at(variable, ("default",)), kind))
+    return form | present(required="default" not in variable.body)
+
+
+def provider_form(config: Config, key: str, full_name: str) -> Document:
+    """Return one entry of "provider_config". ``key`` is a name such as local or local.other."""
+    name, _, alias = key.partition(".")
+    required = provider_requirements(config).get(name)
+    needs = required.needs if required else None
+    version = needs.get("version") if isinstance(needs, dict) else needs
+    return {"name": name, "full_name": full_name, **present(alias=alias, version_constraint=version)}
 
 
 def configured_part(stack: Stack, host: str) -> Document:
     """Return the "configuration" section of a JSON plan: the providers, and each module."""
-    providers = {}
+    providers: Document = {}
     modules: dict[Config | None, Document] = {scope.config: {} for scope in scopes_in(stack.config)}
     for config in filter(None, modules):
         form = modules[config]
         for address, block in sorted(config.blocks.items()):
-            about = present(sensitive=is_set(block, "sensitive"),
-                            description=block.body.get("description"))
             if block.kind == "variable":
-                form.setdefault("variables", {})[block.name] = about
+                form.setdefault("variables", {})[block.name] = variable_form(block)
             elif block.kind == "output":
                 form.setdefault("outputs", {})[block.name] = {
-                    "expression": expression_form(config, block, "value"), **about}
+                    "expression": expression_form(config, block, "value"), **described_form(block),
+                    **explicit_form(config, block)}
             elif block.kind == "module":
                 form.setdefault("module_calls", {})[block.name] = {
                     "source": block.body["source"], **arguments_form(config, block),
-                    "module": modules[config.modules[address]]}
+                    "module": modules[config.modules[address]],
+                    **present(version_constraint=text_at(block, "version"))}
             elif block.kind in RESOURCES:
                 head = object_head(address, provider_address(block.type, host))
                 key = provider_of(block)
-                providers[key] = {"name": key, "full_name": head["provider_name"]}
+                providers.setdefault(key, provider_form(config, key, head["provider_name"]))
                 form.setdefault("resources", []).append({
                     **head, "provider_config_key": key, "schema_version": 0,
                     **arguments_form(config, block)})
@@ -33676,7 +34674,7 @@ def relevant_attributes(plan: Plan) -> list[Document]:
 
 
 # --- values as text -------------------------------------------------------------------
-# change_lines({"a": 1}, {"a": 2})  ->  ["{", "  - a = 1", "  + a = 2", "}"]
+# edit_lines({"a": 1}, {"a": 2})  ->  ["{", "  ~ a = 1 -> 2", "}"]
 
 
 def text_of(lines: Iterable[str]) -> str:
@@ -33689,17 +34687,24 @@ def indented(lines: Iterable[str]) -> list[str]:
     return [f"    {line}" for line in lines]
 
 
+def key_as_written(name: str) -> str:
+    """Return the key of an object, in quotes unless it is a name."""
+    return name if is_name(name) else encode_basestring(name)
+
+
 def value_lines(value: Value) -> list[str]:
     """Format a value as lines of Terraform code. A multi-line string becomes a heredoc."""
     if isinstance(value, Unknown):
         return ["(known after apply)"]
+    if isinstance(value, Sensitive):
+        return [HIDDEN_VALUE]
     if isinstance(value, str) and "\n" in value:
         return ["<<-EOT", *indented(value.removesuffix("\n").split("\n")), "EOT"]
     lines = []
     if value and isinstance(value, dict):
         for name, item in sorted(value.items()):
             first, *others = value_lines(item)
-            lines += [f"{name if is_name(name) else encode_basestring(name)} = {first}", *others]
+            lines += [f"{key_as_written(name)} = {first}", *others]
         return ["{", *indented(lines), "}"]
     if value and isinstance(value, list):
         for item in value:
@@ -33738,6 +34743,84 @@ def line_changes(old: list[str], new: list[str]) -> list[str]:
     return lines
 
 
+class WholeValue(NamedTuple):
+    """An old value that is compared line by line, as releases up to 1.8.1 did with all of them."""
+
+    value: Value
+
+
+def collection_in(text: Value) -> Value:
+    """Return the list or the object in a JSON text, or None if the value is no such text."""
+    if isinstance(text, str) and text.lstrip().startswith(("{", "[")):
+        with suppress(ValueError, RecursionError):
+            found = exact_json(text)
+            return found if depth_of(found) <= MAX_NESTING else None
+    return None
+
+
+def edit_lines(before: Value, after: Value) -> list[str]:
+    """Format a change so that each edit inside a map, a list or a JSON text has a line of its own."""
+    if isinstance(before, Sensitive) and isinstance(after, Sensitive):
+        return [HIDDEN_VALUE]
+    if isinstance(before, WholeValue):
+        return change_lines(before.value, after)
+    if isinstance(before, dict) and isinstance(after, dict):
+        return ["{", *entry_edits(before, after), "}"]
+    if isinstance(before, list) and isinstance(after, list):
+        return ["[", *element_edits(before, after), "]"]
+    old, new = collection_in(before), collection_in(after)
+    if old is not None and type(old) is type(new) and not same(old, new):
+        return ["jsonencode(", *signed("~", edit_lines(old, new)), ")"]
+    return change_lines(before, after)
+
+
+def signed(sign: str, lines: list[str], start: str = "", end: str = "") -> list[str]:
+    """Return the lines of a value behind a sign, with a text before it and one after it."""
+    found = [f"  {sign} {start}{lines[0]}", *indented(lines[1:])]
+    return [*found[:-1], found[-1] + end]
+
+
+def unchanged_note(count: int, noun: str) -> list[str]:
+    """Return the line that stands for the parts of a value that do not change, if there are any."""
+    return [f"    # ({counted(count, f'unchanged {noun}')} hidden)"] if count else []
+
+
+def entry_edits(before: Document, after: Document) -> list[str]:
+    """Return the lines for the entries of a map or an object that come, go or change."""
+    names = [name for name in sorted({**before, **after})
+             if name not in before or name not in after or not same(before[name], after[name])]
+    width = max(map(len, map(key_as_written, names)), default=0)
+    lines = []
+    for name in names:
+        start = f"{key_as_written(name):{width}} = "
+        if name not in before:
+            lines += signed("+", value_lines(after[name]), start)
+        elif name not in after:
+            lines += signed("-", value_lines(before[name]), start, " -> null")
+        else:
+            lines += signed("~", edit_lines(before[name], after[name]), start)
+    return lines + unchanged_note(len({**before, **after}) - len(names), "attribute")
+
+
+def element_edits(before: list[Value], after: list[Value]) -> list[str]:
+    """Return the lines for the elements of a list that come, go or change."""
+    import difflib
+    matcher = difflib.SequenceMatcher(None, [*map(identity_of, before)], [*map(identity_of, after)])
+    lines = []
+    for tag, start, end, first, last in matcher.get_opcodes():
+        old, new = before[start:end], after[first:last]
+        if tag == "equal":
+            lines += unchanged_note(len(old), "element")
+        elif len(old) == len(new):
+            for pair in zip(old, new):
+                lines += signed(" ", value_lines(pair[0]), end=",") if same(*pair) else (
+                    signed("~", edit_lines(*pair), end=","))
+        else:
+            for sign, items in (("-", old), ("+", new)):
+                lines += [line for item in items for line in signed(sign, value_lines(item), end=",")]
+    return lines
+
+
 CONTROLS = lazy_pattern("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 
@@ -33762,7 +34845,6 @@ class Row(NamedTuple):
     name: str
     before: Value
     after: Value
-    hidden: bool  # whether the value is sensitive
     remark: str = ""
 
 
@@ -33770,24 +34852,22 @@ def row_lines(rows: Sequence[Row]) -> list[str]:
     """Return the lines of attributes or outputs, with + for new, - for removed, ~ for changed."""
     width = max((len(row.name) for row in rows), default=0)
     lines = []
-    for name, before, after, hidden, remark in rows:
-        if before is None:
+    for name, before, after, remark in rows:
+        if unmarked(before) is None:
             sign = "+"
             shown = value_lines(after)
-        elif after is None:
+        elif unmarked(after) is None:
             sign = "-"
             shown = value_lines(before)
-        elif same(before, after):
+            shown[-1] += " -> null"
+        elif same(unmarked(before), unmarked(after)):
             sign = " "
             shown = value_lines(after)
         else:
             sign = "~"
-            shown = change_lines(before, after)
-        if hidden:
-            shown = ["(sensitive value)"]
-        if sign == "-":
-            shown[-1] += " -> null"
-        lines += [f"  {sign} {name:{width}} = {shown[0]}{remark}", *indented(shown[1:])]
+            shown = edit_lines(before, after)
+        shown[0] += remark
+        lines += signed(sign, shown, f"{name:{width}} = ")
     return lines
 
 
@@ -33925,26 +35005,23 @@ def mere_moves(plan: Plan) -> list[tuple[str, str]]:
 
 def attribute_lines(change: Change) -> list[str]:
     """Return the lines that show the attributes of a change. Unchanged ones are only counted."""
-    before = change.before or {}
-    after = change.after or {}
-    hidden = hidden_names(change.type, change.before_sensitive + change.after_sensitive)
+    before = plain(change.before or {})
+    after = plain(change.after or {})
+    hidden = hidden_parts(change.type, change.before_sensitive + change.after_sensitive)
+    if before.get("id") is None:  # it is not known yet, so it shows nothing
+        hidden.discard(("id",))
+    old, new = (with_marks(side, hidden) for side in (before, after))
     rows = []
     unchanged = 0
     for name in sorted({**before, **after}):
-        old = plain(before.get(name))
-        new = plain(after.get(name))
-        if old is None and new is None:
+        if before.get(name) is None and after.get(name) is None:
             continue
-        if name != "id" and same(old, new):
+        if name != "id" and same(before.get(name), after.get(name)):
             unchanged += 1
             continue
         remark = " # forces replacement" if name in change.forced else ""
-        is_new_id = name == "id" and old is None  # it is not known yet, so it shows nothing
-        rows.append(Row(name, old, new, name in hidden and not is_new_id, remark))
-    lines = row_lines(rows)
-    if unchanged:
-        lines.append(f"    # ({counted(unchanged, 'unchanged attribute')} hidden)")
-    return lines
+        rows.append(Row(name, old.get(name), new.get(name), remark))
+    return row_lines(rows) + unchanged_note(unchanged, "attribute")
 
 
 def plan_counts(plan: Plan) -> tuple[int, int, int]:
@@ -33993,9 +35070,12 @@ def action_texts(plan: Plan, changes: list[Change]) -> list[str]:
 
 def output_changes(outputs: Sequence[OutputChange]) -> list[str]:
     """Return the lines below "Changes to Outputs:"."""
-    return row_lines([
-        Row(output.name, plain(output.before), plain(output.after), is_hidden(output))
-        for output in outputs if output.verb != "noop"])
+    rows = []
+    for output in outputs:
+        if output.verb != "noop":
+            sides = [plain(output.before), plain(output.after)]
+            rows.append(Row(output.name, *(map(Sensitive, sides) if is_hidden(output) else sides)))
+    return row_lines(rows)
 
 
 def outputs_text(outputs: dict[str, OutputValue]) -> str:
@@ -34013,8 +35093,9 @@ def object_text(form: Document) -> str:
     if "deposed_key" in form:
         remark = f" (deposed object {form['deposed_key']})"
     block = "data" if form["mode"] == "data" else "resource"
-    rows = [Row(name, value, value, form["sensitive_values"].get(name) is True)
-            for name, value in sorted(form["values"].items()) if value is not None]
+    values = under_mask(form["values"], form["sensitive_values"])
+    rows = [Row(name, value, value) for name, value in sorted(values.items())
+            if unmarked(value) is not None]
     heading = f'{block} "{form["type"]}" "{form["name"]}" {{'
     return text_of([f"# {form['address']}:{remark}", heading, *row_lines(rows), "}"])
 
@@ -37479,8 +38560,8 @@ def change_state(context: Setting, change: Callable[[State], str], timed: bool =
 # A plan file holds a checksum line, followed by all that the plan was made from: modules,
 # variables, options, the state, and what functions and data sources have read.
 
-PLAN_START = b'{"minigraph_plan": 3, "digest": "'
-OWN_PLANS = (PLAN_START, SECOND_PLAN, FIRST_PLAN)
+PLAN_START = b'{"minigraph_plan": 4, "digest": "'
+OWN_PLANS = (PLAN_START, THIRD_PLAN, SECOND_PLAN, FIRST_PLAN)
 
 
 def sealed(content: bytes) -> bytes:
@@ -37509,8 +38590,36 @@ def new_plan(context: Setting, state: State, options: PlanOptions, emit: Emit) -
 
 
 def fingerprint(plan: Plan) -> str:
-    """Return a checksum of a plan's printed text."""
-    return digest(plan_text(plan).encode("utf-8", "replace"))
+    """Return a checksum of what a plan does. It does not depend on how that is worded."""
+    changes = [[change.address, change.deposed, change.verb, change.create_before_destroy,
+                known_part(change.after), unknown_part(change.after)] for change in plan.changed()]
+    outputs = [[output.name, output.verb, known_part(output.after)] for output in plan.outputs]
+    return digest(encode_json([changes, outputs, plan.moves]).encode("utf-8", "replace"))
+
+
+def fingerprint_of_1_8_1(plan: Plan) -> str:
+    """Return the checksum that formats 2 and 3 have, which is that of the plan's text.
+
+    That text compared values line by line, hid whole attributes, and had no change of "deprecated".
+    """
+    from copy import copy
+
+    def whole(old: Value, new: Value) -> Value:
+        old, new = plain(old), plain(new)
+        return old if old is None or new is None or same(old, new) else WholeValue(old)
+    shown = copy(plan)
+    shown.changes = []
+    for change in plan.changes:
+        before = change.before
+        if before and change.after and change.verb != "noop" and not changes_only_marks(change):
+            before = {name: whole(old, change.after[name]) for name, old in before.items()}
+        marks = tuple(path[:1] for path in change.before_sensitive + change.after_sensitive)
+        shown.changes.append(change._replace(before=before, before_sensitive=marks))
+    shown.outputs = [
+        each._replace(before=whole(each.before, each.after)) for each in plan.outputs
+        if each.verb != "update" or each.sensitive_before != each.sensitive_after
+        or not same(each.before, each.after)]
+    return digest(plan_text(shown).encode("utf-8", "replace"))
 
 
 def module_key(scope: Scope) -> str:
@@ -37550,7 +38659,7 @@ def write_plan_file(path: str, plan: Plan) -> None:
         "state": state_text(plan.before_refresh),
         "answers": [*plan.files.answers.items()], "reads": plan.reads,
         "gone": [[change.address, change.deposed] for change in plan.drift],
-        "timestamp": plan.timestamp, "shown": fingerprint(plan)}).encode("utf-8", "replace")
+        "timestamp": plan.timestamp, "checksum": fingerprint(plan)}).encode("utf-8", "replace")
     if os.path.isfile(path):
         os.chmod(path, 0o600)  # an existing file may have another mode
     with open_private(path) as file:
@@ -37567,7 +38676,7 @@ def read_plan_file(data: bytes) -> Document:
     if data.startswith(FIRST_PLAN):
         return plan_of_1_7_0(plan_of_first_release(data))
     start, _, content = data.partition(b"\n")
-    if start.replace(SECOND_PLAN, PLAN_START) != sealed(content):
+    if PLAN_START + start[len(PLAN_START):] != sealed(content):
         raise ValueError("its checksum does not match")
     saved: Document = exact_json(content.decode())
     return plan_of_1_7_0(saved) if data.startswith(SECOND_PLAN) else saved
@@ -37578,7 +38687,9 @@ def does_as_saved(plan: Plan, saved: Document) -> bool:
     if "planned" in saved:
         found = [[change.address, change.deposed, change.verb] for change in plan.changes]
         return sorted(found) == sorted(saved["planned"])
-    return bool(fingerprint(plan) == saved["shown"])
+    if "shown" in saved:
+        return bool(fingerprint_of_1_8_1(plan) == saved["shown"])
+    return bool(fingerprint(plan) == saved["checksum"])
 
 
 def load_plan(context: Setting, name: str) -> Plan:
@@ -37601,7 +38712,7 @@ def load_plan(context: Setting, name: str) -> Plan:
             raise MinigraphError("The plan could not read this data source", "Make a new plan.")
         return dict(saved["reads"][address])
     stack = plannable(restored_configuration(saved, context.directory or "."))
-    is_older = not data.startswith(PLAN_START)
+    is_older = data.startswith((FIRST_PLAN, SECOND_PLAN))
     state = read_state(saved["state"], name, was_ours_in_1_7_0 if is_older else is_of_our_types)
     files = PlanFiles(context.directory)
     files.answers = {tuple(question): found for question, found in saved["answers"]}
@@ -38498,6 +39609,21 @@ def cmd_state_mv(context: Setting) -> int:
     old, new = (read_address(typed_address(each)) for each in context.arguments)
     move = Move((), old, new)
 
+    def rename(state: State) -> str:
+        renamed = state.renamed(new_addresses(state, move))
+        state.objects, state.deposed = renamed.objects, renamed.deposed
+        # As in the real tools, what needed the old name gets its dependencies from the next apply.
+        for address, key, instance in state.every_object():
+            if old.block in instance.dependencies:
+                state.put(instance._replace(dependencies=()), address, key)
+        return f'Move "{old}" to "{new}"\nSuccessfully moved 1 object(s).\n'
+    if not context.options["dry-run"]:
+        return change_state(context, rename, timed=True)
+    new_addresses(present_state(context) or State(), move)
+    context.view.write(f'Would move "{old}" to "{new}"\n')
+    return 0
+
+
 def cmd_taint(context: Setting) -> int:
     """Mark an object to be replaced."""
     return mark_object(context, True)
@@ -39391,7 +40517,12 @@ def validation_of(asked: Checked, here: str) -> Validated:
             config = load()
             whole, causes = config_graph(config)
             cycle = cycle_error(config, whole, causes)
-            problems = cycle.diagnostics if cycle else check_config(config, causes)
+            if cycle:
+                problems = cycle.diagnostics
+            elif is_of_four_types(config):
+                problems = check_strictly(config, causes)
+            else:
+                problems = check_config(config, causes)
             notes = unchecked(causes) if len(asked.stacks) == 1 else []
         except MinigraphError as error:
             problems = error.diagnostics
@@ -39405,7 +40536,10 @@ def validation_of(asked: Checked, here: str) -> Validated:
 
 
 def cmd_validate(context: Setting) -> int:
-    """Check syntax, names, blocks and loops, but not argument types or values."""
+    """Check syntax, names, blocks and loops, but not argument types or values.
+
+    In a stack of only the four types that minigraph plans, check those too.
+    """
     others = [name for name in context.arguments if os.path.isfile(context.path(name))
               and is_data_file(f"/{name}") and not name.endswith(".hcl")]
     if others and others == list(context.arguments):

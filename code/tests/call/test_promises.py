@@ -85,6 +85,24 @@ class Stored(InStack):
         self.assertIn("1 added, 0 changed, 0 destroyed", self.done("apply", "saved.plan"))
         self.assertIn("terraform_data.row[0]", self.done("state", "list"))
 
+    def test_a_plan_that_was_worded_otherwise_and_has_a_default_that_is_refused_now(self) -> None:
+        """That release also ignored the path of the backend, and left "deprecated" out of the state."""
+        self.lay_out("723c31e planned")
+        self.assertIn('~ port = 1 -> "2"', self.done("show", "saved.plan"))
+        self.done("show", "-json", "saved.plan")
+        self.assertIn("0 added, 2 changed, 0 destroyed", self.done("apply", "saved.plan"))
+
+    def test_all_of_them_open_under_a_local_backend(self) -> None:
+        for name, files in LEFT.items():
+            with self.subTest(name):
+                self.lay_out(name)
+                listed = self.done("state", "list")
+                write(self.directory, "place_override.tf", 'terraform {\n  backend "local" { path = "new/kept.tfstate" }\n}\n')
+                self.assertEqual(self.done("state", "list"), listed)
+                self.assertIn("Apply complete!", self.done("apply", *(files.keys() & {"plan.out", "saved.plan"})))
+                for left in os.listdir(self.directory):
+                    os.unlink(self.path(left))
+
     def test_a_damaged_one_says_so(self) -> None:
         self.lay_out("9ad7bf5 planned")
         write(self.directory, "plan.out", LEFT["9ad7bf5 planned"]["plan.out"].replace("autumn", "winter"))
@@ -176,7 +194,7 @@ class Read(InStack):
                          {"terraform": {"name": "terraform", "full_name": "terraform.io/builtin/terraform"}})
         first = configured["root_module"]["resources"][0]
         self.assertEqual([first["provider_config_key"], first["schema_version"], first["expressions"]["input"]],
-                         ["terraform", 0, {"constant_value": "${local.x}", "references": ["local.x", "local.x"]}])
+                         ["terraform", 0, {"references": ["local.x"]}])
         self.assertEqual(configured["root_module"]["outputs"]["o"],
                          {"expression": {"constant_value": "x"}, "sensitive": True, "description": "why"})
 
@@ -187,7 +205,7 @@ class Called(unittest.TestCase):
     def test_each_is_what_it_was_in_every_release(self) -> None:
         now = interface_of(main, main.__all__)
         releases = list(map(json.loads, (RECORDED / "interfaces.jsonl").read_text().splitlines()))
-        self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394", "7fcf6bf"],
+        self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394", "7fcf6bf", "723c31e"],
                          [each["release"] for each in releases])
         for each in releases:
             changed = [name for name, old in each["has"].items() if name not in now or not still_fits(name, old, now[name])]

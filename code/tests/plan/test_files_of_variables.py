@@ -34,7 +34,8 @@ class AMistakeDeletesNothing(Engine):
                    "-var-file=prod.tfvars")
 
     def test_a_name_that_json_has_twice_is_refused(self):
-        self.check("terraform.tfvars.json", '{"guests": {"ida": 1},\n"guests": {}}', 'terraform.tfvars.json:2: "guests" is set twice.')
+        self.check("terraform.tfvars.json", '{"guests": {"ida": 1},\n"guests": {}}',
+                   'terraform.tfvars.json:2: "guests" is set twice.')
 
     def test_so_is_a_key_inside_a_value(self):
         self.check("terraform.tfvars.json", '{"guests": {"ida": 1, "ida": 2}}', 'A key in "guests" is set twice.')
@@ -68,4 +69,4 @@ class AFileMayBeAPipe(Engine):
     def test_a_pipe_that_nobody_names_is_not_waited_for(self):
         self.root(GUESTS)
         os.mkfifo(self.path("terraform.tfvars"))
-        self.stops("it is a pipe or a device")
+        self.stops("may be set in terraform.tfvars, and that file cannot be read")

@@ -172,7 +172,10 @@ class Addresses(Engine):
             -target=module.m["x"].terraform_data.b  ->  module.m["x"].a, module.m["x"].b, module.m["y"].a
             -exclude=module.m -exclude=terraform_data.r[0]  ->  r[1]""",
                    lambda words: self.actions(*words.split()).replace("create ", ""))
-        self.stops("matches nothing", '-exclude=module.m["z"]')
+
+    def test_to_exclude_a_key_that_is_not_there_is_an_error_only_where_it_could_cost_an_object(self):
+        self.assertIn('Warning: -exclude=module.m["z"] matches nothing', self.run_main("apply", '-exclude=module.m["z"]').err)
+        self.stops('Error: -exclude=module.m["z"] matches nothing', "-destroy", '-exclude=module.m["z"]')
 
     def test_so_do_destroy_and_replace(self):
         self.done("apply")

@@ -193,7 +193,7 @@ class ReplaceTriggeredBy(InStack):
         return re.findall(pattern, "\n".join(self.planned(*words)))
 
     def test_a_whole_resource_fires_on_any_change_and_an_attribute_on_its_own(self) -> None:
-        watched = {"whole": [f"{DATA}.src"], "x": [f"{DATA}.src.input.x"], "y": [f'{DATA}.src.input["y"]'],
+        watched = {"whole": [f"{DATA}.src"], "x": [f"{DATA}.src.input.x"], "y": [f"{DATA}.src.input.y"],
                    "id": [f"{DATA}.src.id"], "output": [f"{DATA}.src.output"]}
         self.watching({"input": {"x": 1, "y": 1}}, **watched)
         self.done("apply")
@@ -615,7 +615,7 @@ class SavedPlans(InStack):
     def test_it_is_refused_where_it_would_come_out_differently(self) -> None:
         """As after an update of minigraph itself."""
         self.done("plan", "-out=p")
-        with mock.patch.dict(main.PLANNED, create="will come into being"):
+        with mock.patch.object(main, "with_unknown_computed", lambda kind, args: args | {"id": "x", "output": 1}):
             self.assertIn("\nError: Saved plan is out of date\n", self.refused("apply", "p"))
         self.assertFalse(os.path.exists(self.path("terraform.tfstate")))
 

@@ -312,7 +312,7 @@ class IgnoreChanges(unittest.TestCase):
 
     def test_a_path_keeps_its_part_where_the_rest_changes(self) -> None:
         content = stack(a={"input": {"x": {"k": 3, "l": 3}, "y": [7, 8]}, "lifecycle": {
-            "ignore_changes": ['input.x["k"]', "input.y[1]"]}})
+            "ignore_changes": ["input.x.k", "input.y[1]"]}})
         plan = planned(content, applied(stack(a={"input": {"x": {"k": 1, "l": 2}, "y": [5, 6]}})))
         self.assertEqual({"x": {"k": 1, "l": 3}, "y": [7, 6]}, after(plan, "terraform_data.a")["input"])
 

@@ -126,7 +126,7 @@ class States(InStack):
     """What another tool wrote is read, and written back."""
 
     def test_a_provider_in_each_instance_and_a_deprecated_output(self) -> None:
-        self.stack({"terraform_data": {"a": {}}}, output={"old": {"value": 1}})
+        self.stack({"terraform_data": {"a": {}}}, output={"old": {"value": 1, "deprecated": "use new"}})
         entry = {"mode": "managed", "type": "cloud_lamp", "name": "l", "instances": [
             {"index_key": "x", "provider": 'provider["example/cloud"].b["x"]', "attributes": {"id": "1"}}]}
         write(self.directory, "terraform.tfstate", {

@@ -80,14 +80,14 @@ class UnknownValues(unittest.TestCase):
 
 
 class SensitiveValues(unittest.TestCase):
-    def test_an_attribute_with_something_sensitive_inside_is_marked(self) -> None:
+    def test_the_sensitive_part_of_an_attribute_is_marked(self) -> None:
         after = {"id": "1", "input": {"p": "secret", "q": 1}, "output": {"p": "secret", "q": 1}}
         made = document(changes=[data_change("create", None, after,
                                              after_sensitive=(("input", "p"),))])
         self.assertEqual(made["resource_changes"][0]["change"]["after_sensitive"],
-                         {"input": True, "output": True})
+                         {"input": {"p": True}, "output": {"p": True}})
         self.assertEqual(made["planned_values"]["root_module"]["resources"][0]["sensitive_values"],
-                         {"input": True, "output": True})
+                         {"input": {"p": True}, "output": {"p": True}})
 
     def test_an_output_is_sensitive_when_it_is_so_on_one_side(self) -> None:
         for before, after in ((True, False), (False, True), (True, True), (False, False)):
@@ -164,8 +164,7 @@ class PlanFrame(unittest.TestCase):
             "b": {}}}}"""
         first, second = document(config=config)["configuration"]["root_module"]["resources"]
         self.assertEqual(first["expressions"], {
-            "input": {"constant_value": ["${terraform_data.b.output.q}"],
-                      "references": ["terraform_data.b.output.q", "terraform_data.b"]},
+            "input": {"references": ["terraform_data.b.output.q", "terraform_data.b.output", "terraform_data.b"]},
             "triggers_replace": {"constant_value": 1}})
         self.assertEqual((first["depends_on"], second.get("depends_on")),
                          (["terraform_data.b"], None))

@@ -99,8 +99,7 @@ class Blocks(Case):
             '-/+ resource "random_pet" "name" {',
             '      ~ id      = "evolved-ant" -> (known after apply)',
             "      ~ keepers = { # forces replacement",
-            '          - k = "v1"',
-            '          + k = "v2"',
+            '          ~ k = "v1" -> "v2"',
             '          + n = "new"',
             "        }",
             "      ~ length  = 2 -> 3 # forces replacement",
@@ -139,13 +138,13 @@ class Blocks(Case):
         self.assertIn("      - sensitive_content = (sensitive value) -> null",
                       lines_of(change("local_file.s", "delete", before, None)))
 
-    def test_a_value_with_something_sensitive_inside_is_hidden_and_so_is_its_copy(self) -> None:
+    def test_the_sensitive_part_of_a_value_is_hidden_and_so_is_its_copy(self) -> None:
         data = change("terraform_data.s", "create", None,
                       {"input": {"a": "xyzzy"}, "output": {"a": "xyzzy"}},
                       after_sensitive=(("input", "a"),))
         self.assertEqual(lines_of(data),
-                         ["      + input  = (sensitive value)",
-                          "      + output = (sensitive value)"])
+                         ["      + input  = {", "            a = (sensitive value)", "        }",
+                          "      + output = {", "            a = (sensitive value)", "        }"])
 
 
 class Values(Case):
@@ -179,25 +178,22 @@ class Values(Case):
         after = {"a": "1", "b": {"c": [1, {"d": False}]}, "zed": "2", "q": None}
         self.assertEqual(edit(before, after), "\n".join((
             "  ~ o = {",
-            '        a = "1"',
-            "        b = {",
-            "            c = [",
-            "                1,",
-            "                {",
-            "      -             d = true",
-            "      +             d = false",
+            "      ~ b = {",
+            "          ~ c = [",
+            "                # (1 unchanged element hidden)",
+            "              ~ {",
+            "                  ~ d = true -> false",
             "                },",
             "            ]",
             "        }",
             "      + q = null",
-            '        zed = "2"',
+            "        # (2 unchanged attributes hidden)",
             "    }")))
 
     def test_of_many_unchanged_lines_two_stand_on_either_side_of_a_change(self) -> None:
-        self.assertEqual(edit(list("abcdefgh"), list("abcdefgX")), "\n".join((
-            "  ~ o = [", '        "a",', '        "b",', "        # (3 unchanged lines hidden)",
-            '        "f",', '        "g",',
-            '      - "h",', '      + "X",', "    ]")))
+        self.assertEqual(edit("\n".join("abcdefgh"), "\n".join("abcdefgX")), "\n".join((
+            "  ~ o = <<-EOT", "        a", "        b", "        # (3 unchanged lines hidden)", "        f", "        g",
+            "      - h", "      + X", "    EOT")))
 
     def test_a_text_of_many_lines_is_compared_line_by_line(self) -> None:
         self.assertEqual(edit("a1\na2\na3\n", "b1\na3\n"), "\n".join((

@@ -18,6 +18,8 @@ import case_facts  # noqa: E402
 import cases  # noqa: E402
 from case_steps import compare_fact  # noqa: E402
 
+CONTRADICTION = "the real tool does not apply its own plan"
+
 # differences(moves, real, ours, "/tmp/x")  ->  ["move 2: actions: a.x is update, the real engine's replace"]
 
 
@@ -97,7 +99,7 @@ def compare_move(move: Move, real: Any, ours: Any, places: dict[str, str], tally
     told += unequal(PLANNED, theirs, mine)
     dropped = dropped_steps(theirs, mine)
     if dropped:
-        return [*told, f"the real tool does not apply its own plan: it leaves out {', '.join(dropped)}"]
+        return [*told, f"{CONTRADICTION}: it leaves out {', '.join(dropped)}"]
     told += same_steps(theirs, mine)
     told += [f"log: {text}" for text in cases.broken_orders(mine["log"], theirs["step_graph"])]
     if "Error: " in mine["err"] and not theirs["apply_exit"]:

@@ -29,7 +29,7 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from comparing import NotInitialised, differences, quiet, take
+from comparing import CONTRADICTION, NotInitialised, differences, quiet, take
 from drawn_edits import modular_moves
 from drawn_stacks import FEATURES
 from plain_stacks import moves
@@ -129,16 +129,22 @@ def main(argv: list[str]) -> int:
     if not options.plain and not shutil.which("tofu"):
         print("Only tofu can judge stacks with modules, so plain stacks are drawn.")
         options.plain = True
-    bad, start = 0, time.monotonic()
+    bad, left_out, start = 0, 0, time.monotonic()
     tally: Counter[str] = Counter()
     with ProcessPoolExecutor(options.jobs) as pool:
         for done in pool.map(functools.partial(hunt, options), range(options.seed, options.seed + options.count)):
             tally += done.tally
             if done.found:
-                bad += 1
+                if all(CONTRADICTION in text for text in done.found):
+                    left_out += 1
+                else:
+                    bad += 1
                 print(f"seed {done.seed}: {done.reproduction}", *done.found[:6], sep="\n    ", flush=True)
     print("; ".join(f"{name}: {number}" for name, number in sorted(tally.items())))
-    print(f"{options.count - bad} of {options.count} stacks agree ({time.monotonic() - start:.1f} s)")
+    if left_out:
+        print(f"Left out: {left_out} in which {CONTRADICTION}, and nothing else differs.")
+    judged = options.count - left_out
+    print(f"{judged - bad} of {judged} stacks agree ({time.monotonic() - start:.1f} s)")
     return 1 if bad else 0
 
 
