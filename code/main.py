@@ -12715,7 +12715,8 @@ class Plan:
         self.modules = {"": [self.evaluator]}  # the instances of each module, such as "module.a."
         self.reads: dict[str, Attributes] = {}  # the data sources that the plan has read
         self.slots: dict[str, Slot] = {}  # every object that the planned blocks declare
-        self.changing: set[str] = set()  # the blocks with a change, also under their module's key
+        self.changing: set[str] = set()  # the blocks with a change
+        self.changing_in: set[tuple[str, str]] = set()  # the same, with each instance of a module
         self.steps: StepGraph | None = None
 
     @cached_property
@@ -12787,9 +12788,8 @@ class Plan:
         self.changes.append(change)
         if change.verb not in ("noop", "read"):
             self.changing.add(without_keys(change.address))
-            if "[" in change.address:
-                module, _, kind, name = resource_name(change.address)
-                self.changing.add(f"{module}.{kind}.{name}")
+            module, _, kind, name = resource_name(change.address)
+            self.changing_in.add((module, f"{kind}.{name}"))
 
     def changed(self) -> list[Change]:
         """Return the changes that do something."""
@@ -13190,7 +13190,7 @@ def plan_read(plan: Plan, slot: Slot, waits: set[str], read: Read) -> None:
     attributes = with_unknown_computed(resource.type, args)
     home = without_keys(module_of(address)[0])
     # A change in another instance of its own module does not count.
-    has_to_wait = any(place != home or module.prefix + name in plan.changing
+    has_to_wait = any(place != home or (module.prefix[:-1], name) in plan.changing_in
                       for place, name in map(module_of, waits))
     old = plan.prior.take(address)
     if has_to_wait or not is_known(args):
@@ -14661,8 +14661,8 @@ class Apply:
         steps = self.graph.steps
         checked = [node for node, resource in plan.stack.resources.items()
                    if resource.create_before_destroy and has_conditions(resource.block)]
-        has_objects = {*map(without_keys, plan.slots)} if checked else set()
-        needed = reachable(plan.configured, *has_objects.intersection(checked))
+        staying = {*map(without_keys, plan.slots.keys() - steps.keys())} if checked else set()
+        needed = reachable(plan.configured, *staying.intersection(checked))
         asking = {name for name, step in steps.items() if not step.destroys and (
             plan.slots[name].resource.create_before_destroy or without_keys(name) in needed
             or step.change.verb == "replace" and step.change.create_before_destroy)}

@@ -125,6 +125,12 @@ class DataSources(Engine):
         self.root(text, m="")
         self.assertEqual("read data.local_file.d, delete module.m.a", self.actions())
 
+    def test_it_does_not_wait_for_an_instance_of_its_module_that_goes(self):
+        inner = thing("a") + block("data.local_file.d", 'filename = "main.tf"', "depends_on = [terraform_data.a]")
+        self.applied(call("m", "count = 2"), m=inner)
+        self.root(call("m"), m=inner)
+        self.assertEqual("delete module.m[1].a", self.actions())
+
     def test_it_waits_for_a_change_of_what_it_names_but_not_through_a_local(self):
         self.files({"a.txt": "old"})
         checked = block("lifecycle", condition("postcondition", 'self.content != ""'))

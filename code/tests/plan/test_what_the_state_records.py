@@ -29,6 +29,12 @@ class AnObject(Engine):
         self.applied(thing("a", "for_each = { k = 1 }") + user)
         self.assertTrue(self.record("a")["create_before_destroy"])
 
+    def test_does_not_inherit_it_from_a_new_one_that_names_another_instance(self):
+        user = thing("b", "input = terraform_data.a[1].id",
+                     block("lifecycle", FIRST, condition("postcondition", 'self.id != ""')))
+        self.applied(thing("a", "count = 2") + user)
+        self.assertNotIn("create_before_destroy", self.record("a"))
+
     def test_no_longer_inherits_it_from_one_that_a_destroy_leaves_out(self):
         self.applied(thing("a") + thing("b", "depends_on = [terraform_data.a]", block("lifecycle", FIRST)) + thing("c"))
         self.done("destroy", "-exclude=terraform_data.b")
