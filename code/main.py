@@ -2893,7 +2893,7 @@ class InvalidValue(ConfigError):
 
 
 class UnfitCall(InvalidValue):
-    """The number or the types of some arguments do not fit a function, whatever their values."""
+    """The number or the types of some arguments do not fit a function."""
 
 
 class UnreadableFile(InvalidValue):
@@ -2908,15 +2908,20 @@ class NotComputed(ValueError):
     """A corner of the language that minigraph lacks. The value becomes unknown, not an error."""
 
 
-def require(holds: object, what: str, argument: int = 0) -> None:
-    """Raise InvalidValue unless a condition holds. ``what`` says what would be right.
+def unsuitable(what: str, argument: int = 0) -> InvalidValue:
+    """Return the error for a wrong value. ``what`` says what would be right.
 
     In a function with several arguments, ``argument`` is the number of the one at fault.
     """
+    error = InvalidValue("Unsuitable value", f"{what} is required")
+    error.argument = argument
+    return error
+
+
+def require(holds: object, what: str, argument: int = 0) -> None:
+    """Raise that a value is ``unsuitable``, unless a condition holds."""
     if not holds:
-        error = InvalidValue("Unsuitable value", f"{what} is required")
-        error.argument = argument
-        raise error
+        raise unsuitable(what, argument)
 
 
 @contextmanager
@@ -3592,7 +3597,8 @@ def may_convert(sample: Value, kind: Value) -> bool:
     return {type(sample), type(kind)} != {bool, int}
 
 
-def convert_collection(value: Value, kind: Value) -> Value:
+def convert_collection(value: Value, kind: Value,
+                       convert_attribute: Callable[[Value, Value], Value] = convert) -> Value:
     """Return a known value as a list, set, tuple, map or object."""
     form = list if isinstance(kind, list) else dict
     require(isinstance(value, form), "a list" if form is list else "a map or an object")
@@ -3622,7 +3628,7 @@ def convert_collection(value: Value, kind: Value) -> Value:
     found = {}
     for name in kind:
         require(name in value or name in defaults, f'the attribute "{name}"')
-        found[name] = convert(or_default(value.get(name), defaults.get(name)), kind[name])
+        found[name] = convert_attribute(or_default(value.get(name), defaults.get(name)), kind[name])
     return loose(found)
 
 
@@ -4103,17 +4109,21 @@ POSIX_CLASSES = {
 PATTERN_PIECE = r"(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\(\?(?:P?<\w+>|[ims]*[:)])?|."
 
 
-def pattern_matches(pattern: str, text: str, most_ways: float) -> "list[re.Match[str]]":
+def pattern_matches(pattern: str, text: str, most_ways: float,
+                    argument: int = 1) -> "list[re.Match[str]]":
     """Return the matches of a regular expression of Go, if Python would find the same ones.
 
     Go needs linear time, but Python backtracks. So a pattern that could take very long on this
-    text is not tried.
+    text is not tried. ``argument`` is the place of the pattern in the call, for an error.
     """
     pieces = re.findall(PATTERN_PIECE, pattern)
     outline = "".join(piece[0] for piece in pieces)  # without the content of classes and escapes
     flags = "".join(piece for piece in pieces if piece.startswith("(?") and "<" not in piece)
     looks_around = "(?" in pieces and re.search(r"\(\?<?[=!]", pattern)
-    require(not looks_around, "a pattern that looks neither ahead nor back", 1)
+    require(not looks_around, "a pattern that looks neither ahead nor back", argument)
+    is_balanced = outline.count("(") == outline.count(")") + sum(
+        piece.startswith("(?") and piece.endswith(")") for piece in pieces)
+    require(is_balanced, "a pattern that closes each bracket which it opens", argument)
     repeats = sum(map(outline.count, "*+{"))
     ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
     ways <<= outline.count(")") if "|" in outline else 0
@@ -4169,7 +4179,7 @@ def replaced_text(text: str, old: str, new: str, most_ways: float = MAX_BACKTRAC
         return text.replace(old, new)
     pieces = []
     position = 0
-    matches = pattern_matches(old[1:-1], text, most_ways)
+    matches = pattern_matches(old[1:-1], text, most_ways, 2)
     check_size(len(matches) * len(new) + len(text) * new.count("$"))
     for match in matches:
         groups = {str(number): match[number] for number in range(len(match.groups()) + 1)}
@@ -4501,7 +4511,7 @@ def read_time(text: str, argument: int = 0) -> Value:
         if found:
             whole, fraction, zone = found.groups("")
             return datetime.fromisoformat(f"{whole}.{fraction:0<6.6}{zone.replace('Z', '+00:00')}")
-    require(False, 'a time such as "2026-01-31T12:00:00Z"', argument)
+    raise unsuitable('a time such as "2026-01-31T12:00:00Z"', argument)
 
 
 def later_time(text: str, duration: str) -> str:
@@ -4510,7 +4520,7 @@ def later_time(text: str, duration: str) -> str:
     try:
         span = timedelta(seconds=parse_duration(re.sub("^[-+]", "", duration)))
     except ValueError:
-        require(False, 'a duration such as "24h" or "-1h30m"', 2)
+        raise unsuitable('a duration such as "24h" or "-1h30m"', 2) from None
     moment = read_time(text, 1) + (-span if duration.startswith("-") else span)
     return str(moment.isoformat(timespec="seconds")).replace("+00:00", "Z")
 
@@ -4634,7 +4644,7 @@ def looked_up(table: Value, key: Value, *default: Value) -> Value:
     try:
         return follow(table, [key])
     except MissingElement:
-        require(default, "a key that the map has, or else a default,", 2)
+        require(default, "a key of the map, or a default,", 2)
         return default[0]
 
 
@@ -4673,9 +4683,18 @@ def loosely_typed(value: Value) -> Value:
     return LooseMap(value) if type(value) is dict else value
 
 
+def host_in_network(prefix: str, number: int) -> str:
+    """Return the result of cidrhost(). A negative number counts from the end."""
+    network = ip_network(prefix)
+    size = network.num_addresses
+    require(-size <= number < size, f"a number below {size}", 2)
+    return str(network[number])
+
+
 def first_filled(*lists: Value) -> Value:
     """Return the result of coalescelist()."""
     found = [each for each in map(unmarked, lists) if each]
+    require(not (lists and type(lists[0]) in TYPES), "a list", 1)
     if any(type(each) not in (list, ListValue, LooseList, Unknown) or type(sample_of(each)) in (
             SetValue, Map, dict, *TYPES) for each in lists):
         raise NotComputed
@@ -4788,7 +4807,8 @@ def zipped(keys: Value, values: Value) -> Value:
     if not is_known(keys):
         return unknown_from("zipmap", [keys, values], blamed=keys)
     require(len(keys) == len(values), "one value for each key", 2)
-    found = dict(zip(map(unmarked, without_nulls(keys)), values))
+    require(all(unmarked(key) is not None for key in keys), "a list without nulls", 1)
+    found = dict(zip(map(unmarked, keys), values))
     if not is_known(list(found)):
         raise NotComputed
     if isinstance(values, ListValue):
@@ -4800,13 +4820,14 @@ def number_range(*numbers: Value) -> Value:
     """Return the result of range(), which the real tools limit to 1024 elements."""
     start, end, *step = (0, *numbers) if len(numbers) == 1 else numbers
     stride, = step or [-1 if end < start else 1]
+    require(stride, "a step other than 0", 3)
     found: list[Value] = []
     while (start < end if stride > 0 else start > end) and len(found) <= 1024:
         found.append(start)
         is_whole = type(start) is type(stride) is int
         start = start + stride if is_whole else calculated("+", start, stride)
-    require(stride and len(found) <= 1024 and (found or start == end),
-            "a range of at most 1024 numbers")
+    require(found or start == end, "a step that leads from the start to the end", 3)
+    require(len(found) <= 1024, "a range of at most 1024 numbers")
     return collection_like(collection_type(ListValue, NUMERIC), found)
 
 
@@ -4893,7 +4914,8 @@ def indented_text(width: int, text: str) -> str:
 
 def parsed_integer(text: Value, base: int) -> int:
     """Return the result of parseint()."""
-    if not 2 <= base <= 36 or len(text) > 64:
+    require(2 <= base <= 62, "a base from 2 to 62", 2)
+    if base > 36 or len(text) > 64:
         raise NotComputed
     digits = "0123456789abcdefghijklmnopqrstuvwxyz"[:base]
     require(re.fullmatch(f"(?ai)[-+]?[{digits}]+", text), "a whole number", 1)
@@ -5061,7 +5083,7 @@ FUNCTIONS = functions_from({
     "chomp(string) -> string": lambda text: text.rstrip("\r\n"),
     "chunklist(list whole) -> list, outline": in_chunks,
     "cidrcontains(string string) -> bool": network_contains,
-    "cidrhost(string whole) -> string": lambda prefix, n: str(ip_network(prefix)[n]),
+    "cidrhost(string whole) -> string": host_in_network,
     "cidrnetmask(string) -> string":
         lambda prefix: str(ip_network(prefix.replace(":", " ")).netmask),
     "cidrsubnet(string whole whole) -> string": subnet_of,
@@ -5504,6 +5526,8 @@ class Work:
             return as_sensitive(self.converted(value.value, kind))
         if kind is ANY or not isinstance(value, COLLECTIONS):
             return convert(value, kind)
+        if isinstance(kind, ObjectType):  # it may be new for each instance, around a shared map
+            return convert_collection(value, kind, self.converted)
         key = id(value), id(kind)
         if key not in self.conversions:
             self.go_through(value)
@@ -6401,7 +6425,7 @@ def misformed_variable(name: str, written: Value) -> str:
         return "This file gives values, and cannot declare a variable. Write NAME = VALUE"
     if isinstance(written, NestedBlocks):
         return f'"{name}" is written as a block. Write {name} = {{ ... }}'
-    if isinstance(written, Repeated):
+    if isinstance(written, Repeated) and name != "//":  # that is a comment in JSON
         return f'"{name}" is set twice'
     return f'A key in "{name}" is set twice' if repeats_a_key(written) else ""
 
@@ -10822,13 +10846,12 @@ def outside(scope: Scope) -> Iterator[Outside]:
         elif kind == "module" and not config.modules.get(block.address):
             yield Outside("missing module", address, block.spot)
         elif kind == "terraform" and not scope.parent:  # only the root module has a state
-            stores = [("backend", labels)
-                      for labels, _, _ in nested_blocks(block.body, "backend", 1)]
-            stores += [(name, ()) for name in ("cloud", "state_store", "encryption")
-                       if name in block.body]
-            for name in [name for name, labels in stores if labels != ("local",)]:
-                what = name if name == "encryption" else "backend"
-                yield Outside(what, name, spot_inside(block, (name,)))
+            backend = backend_block(config)  # an override file may have put a local one in place
+            is_remote = backend and backend.labels != ("local",)
+            for name in (*(("backend", "cloud") if is_remote else ()), "state_store", "encryption"):
+                if name in block.body:
+                    what = name if name == "encryption" else "backend"
+                    yield Outside(what, name, spot_inside(block, (name,)))
         else:
             for name in lacking_functions(config, block):
                 yield Outside("function", f"{name} in {address}", block.spot._replace(near=name))
@@ -11128,6 +11151,7 @@ class PlanFiles(Files):
             **{name: FUNCTIONS[name]._replace(run=partial(with_patience, FUNCTIONS[name].run))
                for name in ("regex", "regexall", "replace")},
             **functions_from({
+                "contains(value value) -> bool, outline": has_element,  # OpenTofu refuses a null
                 "element(sequence whole) -> value, outline":  # OpenTofu takes a negative index
                     lambda items, index: element_at(items, index % (len(items) or 1)),
                 "timestamp() -> string": partial(self.at_apply, "timestamp", now),
@@ -11337,7 +11361,9 @@ class EngineModule(ModuleInstance):
                 self.work.saw_secret = False  # the real tools do not mark what try() falls back to
                 continue
             if self.work.contents(value).unknown:
-                return unknown_from(node.value, [value], BOOL if node.value == "can" else ANY)
+                fallbacks = [UNKNOWN]  # an apply computes the call anew, so a plan needs none
+                return unknown_from(node.value, [value, fallbacks],
+                                    BOOL if node.value == "can" else ANY, value)
             return value if node.value == "try" else True
         require(node.value == "can", "an argument that succeeds")
         return False
@@ -11560,14 +11586,15 @@ def local_backend_path(module: EngineModule) -> Value:
     found = {}
     for name in ("path", "workspace_dir"):
         path = (*backend.path, name)
-        value = found[name] = module.argument(block, path)
+        value = module.argument(block, path)
+        value = found[name] = convert(value, STRING) if type(value) in TYPES else value
         named = [node.value for node in nodes_in(tree_of(backend.body.get(name)))
                  if node.kind == "reference"]
-        is_text = isinstance(value, str) and value or isinstance(value, Unknown)
+        is_path = isinstance(value, str) and value != "" and "\0" not in value
         if any(each.root not in ("var", "local") and declared(config, each) for each in named):
             detail = "It is needed before any object, so it can use only variables and locals."
-        elif not is_text and unmarked(value) is not None:
-            detail = "It has to be a text that is neither empty nor sensitive."
+        elif not (is_path or isinstance(value, Unknown) or unmarked(value) is None):
+            detail = "It has to be a text that is neither empty nor sensitive, and can name a file."
         else:
             continue
         raise module.error(block, path, f"Invalid {name} of the local backend", detail)
@@ -12005,8 +12032,9 @@ def value_remarks(variable: Block, block: Block, name: str) -> Flaws:
     if "deprecated" in variable.body and block is not variable:
         yield (name,), f"{variable.address} is deprecated", text_at(variable, "deprecated")
     for path in dropped_attributes(block.body[name], type_in(type_tree(variable)), (name,)):
+        which = "such attribute" if is_set(variable, "sensitive") else f'attribute "{path[-1]}"'
         yield (path, "Attribute is ignored",
-               f'The type of {variable.address} has no attribute "{path[-1]}" in this place.')
+               f"The type of {variable.address} has no {which} in this place.")
 
 
 def block_remarks(scope: Scope, block: Block) -> Flaws:
@@ -12131,7 +12159,21 @@ class ValidatingModule(EngineModule):
         items = self.operand(node.parts[0], bound)
         if isinstance(items, Unknown) and isinstance(items.sample, ListValue):
             self.compute(node.parts[1], {**bound, "*": Unknown(items.sample.element)})
+            return Unknown(ANY_LIST)
         return super().compute_splat(node, bound)
+
+    def apply(self, name: str, values: list[Value]) -> Value:
+        """Call a function. The types of its arguments may settle that of an unknown result."""
+        found = super().apply(name, values)
+        if type(found) is not Unknown or found.sample is not None:
+            return found
+        kinds = [*map(sample_of, values)]
+        if name in ("keys", "values", "lookup") and isinstance(kinds[0], Map):
+            element = STRING if name == "keys" else kinds[0].element
+            return Unknown(element if name == "lookup" else collection_type(ListValue, element))
+        if name == "concat" and all(isinstance(each, ListValue) for each in kinds):
+            return Unknown(ANY_LIST)
+        return found
 
     def compute_call(self, node: Expression, bound: Bound) -> Value:
         """Return the value of f(a, b). That of a function which we lack is unknown."""
@@ -34639,7 +34681,11 @@ def configured_part(stack: Stack, host: str) -> Document:
     modules: dict[Config | None, Document] = {scope.config: {} for scope in scopes_in(stack.config)}
     for config in filter(None, modules):
         form = modules[config]
-        for address, block in sorted(config.blocks.items()):
+        for name in provider_requirements(config):
+            if f"hashicorp/{name}" in PROVIDER_RELEASES:
+                providers.setdefault(name, provider_form(config, name, f"{host}/hashicorp/{name}"))
+        for address in sorted(config.blocks, key=lambda each: (is_data(each), each)):
+            block = config.blocks[address]
             if block.kind == "variable":
                 form.setdefault("variables", {})[block.name] = variable_form(block)
             elif block.kind == "output":
@@ -34658,7 +34704,7 @@ def configured_part(stack: Stack, host: str) -> Document:
                 form.setdefault("resources", []).append({
                     **head, "provider_config_key": key, "schema_version": 0,
                     **arguments_form(config, block)})
-    return {**present(provider_config=providers), "root_module": modules[stack.config]}
+    return {**present(provider_config=dict(sorted(providers.items()))), "root_module": modules[stack.config]}
 
 
 def relevant_attributes(plan: Plan) -> list[Document]:
@@ -34811,13 +34857,16 @@ def element_edits(before: list[Value], after: list[Value]) -> list[str]:
         old, new = before[start:end], after[first:last]
         if tag == "equal":
             lines += unchanged_note(len(old), "element")
-        elif len(old) == len(new):
-            for pair in zip(old, new):
-                lines += signed(" ", value_lines(pair[0]), end=",") if same(*pair) else (
-                    signed("~", edit_lines(*pair), end=","))
-        else:
-            for sign, items in (("-", old), ("+", new)):
-                lines += [line for item in items for line in signed(sign, value_lines(item), end=",")]
+            continue
+        # Where elements come or go too, the first objects of both sides are taken for the same.
+        pairs = [*itertools.takewhile(
+            lambda pair: all(isinstance(each, dict) for each in pair), zip(old, new))]
+        pairs = [*zip(old, new)] if len(old) == len(new) else pairs
+        for pair in pairs:
+            lines += signed(" ", value_lines(pair[0]), end=",") if same(*pair) else (
+                signed("~", edit_lines(*pair), end=","))
+        for sign, items in (("-", old[len(pairs):]), ("+", new[len(pairs):])):
+            lines += [line for item in items for line in signed(sign, value_lines(item), end=",")]
     return lines
 
 
@@ -38261,7 +38310,7 @@ def config_with_backend(context: Setting) -> Config | None:
     if not any("backend" in text or "cloud" in text for text in texts):
         return None
     config = load_stack(context.directory or ".", [("var-file", NO_FILE), *context.variables])
-    if config.incomplete and re.search(r"backend\W+local", config.own_text):
+    if config.incomplete and re.search(r'\bbackend(\s+"?|"[\s:\[{]+")local\b', config.own_text):
         raise ConfigError(placed(config.problems, config.sources))
     return config
 
@@ -38303,26 +38352,33 @@ def holds_state(path: str) -> bool:
 
 
 def state_name_here(context: Setting) -> str:
-    """Return the name of the state file. Never start from nothing while a former one is there.
+    """Return the name of the state file.
 
-    Releases up to 1.8.1 ignored the backend and wrote terraform.tfstate. And someone who edits the
-    path expects init to move the state, which ours does not do.
+    1. If the init of a real tool has recorded another state, only the user knows which is meant.
+    2. Releases up to 1.8.1 ignored the backend, so their state may still be in terraform.tfstate.
     """
     named = named_state(context)
     place = context.path(named)
-    former = [name for name in (initialised_path(context.directory), USUAL_STATE)
-              if name and holds_state(context.path(name))
-              and os.path.realpath(context.path(name)) != os.path.realpath(place)]
-    if not former:
+
+    def has_other_state(path: str) -> bool:
+        return holds_state(path) and os.path.realpath(path) != os.path.realpath(place)
+    old = context.path(USUAL_STATE)
+    recorded = initialised_path(context.directory)
+    if recorded not in ("", USUAL_STATE) and has_other_state(context.path(recorded)):
+        raise StateError(
+            "It is not clear which state is meant",
+            f"The configuration says {place}, but the last init of tofu or terraform has chosen"
+            f" {context.path(recorded)}. Run that init again, with -reconfigure or -migrate-state."
+            " Or name the file with -state=FILE.")
+    if not has_other_state(old):
         return named
-    old = context.path(former[0])
     if holds_state(place):
         summary = "There are two states"
         detail = (f"minigraph uses {place}, as the configuration says, and leaves {old} alone. To"
                   " see whether that has objects of its own, run:\n"
                   f"  minigraph state list {shell_word(f'-state={old}')}")
     else:
-        named = former[0]
+        named = USUAL_STATE
         summary = f"The state is still in {old}"
         detail = (f"The configuration says {place}, where there is none, so minigraph goes on with"
                   " the old file. " + way_to_move_state(old, place))
@@ -39428,7 +39484,12 @@ def cmd_init(context: Setting) -> int:
             raise MinigraphError("-backend-config is not supported", "minigraph's init writes"
                                  " nothing, so the next command would use another state. Write the"
                                  " path into the backend block.")
-        context.state_path()  # this warns if the state is in another file than the backend names
+        state = context.state_path()  # this warns if the backend names another file
+        if (options["migrate-state"] or options["force-copy"]) and not holds_state(state):
+            context.view.diagnostics([Diagnostic(
+                "No state was moved", "minigraph's init writes nothing, so it does not know where"
+                f" the state was. If you have one, move it to {state} before you go on.",
+                severity="warning")])
     context.view.diagnostics(each._replace(severity="warning")
                              for each in placed(refusals(beyond), config.sources))
     following = "order" if beyond else "plan"
@@ -39592,7 +39653,8 @@ def new_addresses(state: State, move: Move) -> dict[str, str]:
     others = [address for address, _, _ in objects_in({"resources": state.foreign})]
     named = objects_named([str(old)], ours + others)
     ends = {address: move.of(read_address(address)) for address in named}
-    taken = [address for address in ours + others if is_part(address, [str(new)])]
+    taken = [address for address in ours + others
+             if is_part(address, [str(new)]) and (address not in ends or old == new)]
     if foreign := sorted(ends.keys() & others):
         detail = f"minigraph does not change {some(foreign, 3)}. Use tofu or terraform for this."
     elif None in ends.values():
@@ -39614,7 +39676,7 @@ def cmd_state_mv(context: Setting) -> int:
         state.objects, state.deposed = renamed.objects, renamed.deposed
         # As in the real tools, what needed the old name gets its dependencies from the next apply.
         for address, key, instance in state.every_object():
-            if old.block in instance.dependencies:
+            if any(is_part(need, [old.block]) for need in instance.dependencies):
                 state.put(instance._replace(dependencies=()), address, key)
         return f'Move "{old}" to "{new}"\nSuccessfully moved 1 object(s).\n'
     if not context.options["dry-run"]:
@@ -40865,7 +40927,9 @@ OPTIONS = {
     "var-file": Option("Set variables from a .tfvars file; can be repeated", "=FILE", [], str)}
 NOTHING_TO_DO = "Accepted for scripts; there is nothing to install"
 OPTIONS_OF_INIT = {
-    **dict.fromkeys(("upgrade", "reconfigure", "migrate-state", "force-copy"), Option(NOTHING_TO_DO)),
+    **dict.fromkeys(("upgrade", "reconfigure", "ignore-remote-version"), Option(NOTHING_TO_DO)),
+    **dict.fromkeys(("migrate-state", "force-copy"), Option("Warn unless the state is in its place")),
+    "test-directory": Option(NOTHING_TO_DO, "=DIR", "", str),
     "lockfile": Option(NOTHING_TO_DO, "=MODE", "", str),
     "plugin-dir": Option(NOTHING_TO_DO, "=DIR", [], str),
     "get": Option("Succeed even if a module is missing", "=false", True, yes_or_no)}
@@ -40909,6 +40973,7 @@ FORMATS_OF = {  # the values of -format
 LOGGING = ("plan", "apply", "destroy", "refresh")  # with -json, these print a log of JSON lines
 INSTEAD = {  # advice for each command that people expect, and minigraph does not have
     "check": 'To check a change, run "minigraph review -since=main...".',
+    "state pull": 'The state is a file here, which you can read. "minigraph show" sums it up.',
     "state": 'Use "state list", "state show", "state mv" or "state rm".',
     **dict.fromkeys(("console", "fmt", "force-unlock", "get", "import", "providers", "workspace"),
                     "Run this command with terraform or tofu instead.")}
@@ -41009,7 +41074,7 @@ def unknown_command(words: list[str]) -> MinigraphError:
     known = COMMANDS.keys() - {"state rm", "state mv"}  # never suggest a change of the state
     hint = "" if typed in INSTEAD else (
         did_you_mean(" ".join(words[:2]), known) or did_you_mean(typed, known))
-    advice = INSTEAD.get(first, 'Run "minigraph -help" to list the commands.')
+    advice = INSTEAD.get(typed) or INSTEAD.get(first, 'Run "minigraph -help" to list the commands.')
     return MinigraphError(f'minigraph has no command "{typed}".{hint}', advice)
 
 

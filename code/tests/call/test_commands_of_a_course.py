@@ -79,6 +79,12 @@ class StateMvRenames(Engine):
             module.m module.n[0]  ->  a row[0] row[1] module.n[0].in
             module.m module.m.module.n  ->  a row[0] row[1] module.m.module.n.in""", self.moved)
 
+    def test_the_only_instance_can_lose_its_key(self):
+        self.done("state", "mv", "terraform_data.a", "terraform_data.a[0]")
+        self.before = self.text()
+        self.assertEqual(self.moved("T.a[0] T.a"), "a row[0] row[1] module.m.in")
+        self.assertIn("The state already has row[0]", self.moved("T.row[1] T.row"))
+
     def test_it_never_overwrites_or_changes_a_type(self):
         self.agree("""
             T.a T.row[1]  ->  Error: a cannot become row[1] The state already has row[1].

@@ -70,3 +70,14 @@ class AFileMayBeAPipe(Engine):
         self.root(GUESTS)
         os.mkfifo(self.path("terraform.tfvars"))
         self.stops("may be set in terraform.tfvars, and that file cannot be read")
+
+
+class AnAttributeThatTheTypeLacks(Engine):
+
+    def test_is_named_unless_the_variable_is_sensitive(self):
+        self.files({"terraform.tfvars": 'v = { a = "x", walnut = 1 }'})
+        for is_sensitive in (False, True):
+            self.root(block('variable "v"', "type = object({ a = string })", f"sensitive = {str(is_sensitive).lower()}"))
+            warning = self.run_main("plan").err
+            self.assertIn("Attribute is ignored", warning)
+            self.assertEqual("walnut" not in warning, is_sensitive)

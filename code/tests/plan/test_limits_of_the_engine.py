@@ -35,6 +35,15 @@ class ADeepValue(Engine):
         self.assertEqual(self.names(), ["main.tf"])
 
 
+class ALongChainOfUnknownValues(Engine):
+
+    def test_may_begin_with_try(self):
+        links = [f"l{n + 1} = upper(local.l{n})" for n in range(70)]
+        self.applied(thing("a", 'input = { x = "a" }') + output("o", "local.l70")
+                     + block("locals", "l0 = try(terraform_data.a.output, null).x", *links))
+        self.assertEqual(self.value("o"), "A")
+
+
 class ALargeMapForEachInstanceOfAModule(Engine):
 
     def conversions(self, size, passed, default=""):
@@ -50,6 +59,17 @@ class ALargeMapForEachInstanceOfAModule(Engine):
         for passed, default in (("table = local.table", ""), ("table = merge(local.table, {})", ""),
                                 ('table = each.key == "" ? null : local.table', ""), ("", "default = TABLE")):
             self.assertLess(self.conversions(80, passed, default), 5 * self.conversions(20, passed, default), passed)
+
+    def test_also_inside_an_object_that_is_new_for_each_instance(self):
+        def conversions(size):
+            table = "{" + ", ".join(f"k{n} = {{ n = {n} }}" for n in range(size)) + "}"
+            variable = block('variable "own"', "type = object({ key = string, table = map(object({ n = string })) })")
+            self.root(block("locals", f"table = {table}")
+                      + call("m", "for_each = local.table", "own = { key = each.key, table = local.table }"), m=variable)
+            with mock.patch.object(main, "convert", wraps=main.convert) as convert:
+                self.done("plan")
+            return convert.call_count
+        self.assertLess(conversions(80), 5 * conversions(20))
 
     def test_what_differs_between_the_instances_is_not_shared(self):
         self.applied(call("m", "count = 2", "id = uuid()") + output("o", "length(toset(module.m[*].o))"),

@@ -56,6 +56,11 @@ class EveryCommandObeysIt(Engine):
         self.root(NAMED.replace("path", "pth") + STACK)
         self.assertIn('Did you mean "path"?', self.refused("output"))
 
+    def test_a_comment_is_no_backend(self):
+        self.applied(STACK)
+        self.root("# the backend: local state\nresource {")
+        self.assertEqual(self.held(), "a")
+
 
 class ThePathMayBeComputed(Engine):
 
@@ -80,6 +85,16 @@ class ThePathMayBeComputed(Engine):
         self.files({"override.tf": backend('path = "mine.tfstate"')})
         self.done("apply")
         self.assertIn("mine.tfstate", self.names())
+
+    def test_also_over_a_backend_that_we_cannot_reach(self):
+        self.root(backend(kind="s3") + STACK)
+        self.test_an_override_file_wins()
+
+    def test_a_number_is_a_name_but_no_name_has_a_null_byte(self):
+        self.applied(backend("path = 5") + STACK)
+        self.assertIn("5", self.names())
+        self.root(backend(r'path = "a\u0000b"') + STACK)
+        self.assertIn("Invalid path of the local backend", self.refused("plan"))
 
 
 class NoRunStartsFromNothingWhileAStateIsThere(Engine):
@@ -120,10 +135,16 @@ class NoRunStartsFromNothingWhileAStateIsThere(Engine):
         self.root(backend() + STACK)
         self.assertEqual((self.held(), self.run_main("plan").err), ("a", ""))
 
-    def test_so_does_the_path_that_the_block_had_at_that_init(self):
+    def test_if_that_init_has_chosen_another_state_than_the_block_neither_is_touched(self):
+        os.rename(self.path("terraform.tfstate"), self.path("prod.tfstate"))
+        self.initialised("prod.tfstate")
+        for command in ("apply", "destroy"):
+            self.assertIn("It is not clear which state is meant", self.refused(command))
+        self.assertEqual(self.held("-state=prod.tfstate"), "a")
+
+    def test_an_init_that_is_asked_to_move_the_state_says_that_it_does_not(self):
         os.rename(self.path("terraform.tfstate"), self.path("former.tfstate"))
-        self.initialised("former.tfstate")
-        self.assertEqual(self.held(), "a")
+        self.assertIn("Warning: No state was moved", self.run_main("init", "-migrate-state").err)
 
     def test_a_backend_that_we_cannot_reach_is_named(self):
         self.root(backend(kind="s3") + STACK)

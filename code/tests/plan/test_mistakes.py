@@ -81,6 +81,14 @@ VALUES = r'''
     locals << x = element([], 0) >>  ->  argument 1, [], is wrong: a list that is not empty is required
     locals << x = cidrsubnet("x", 1, 1) >>  ->  argument 1, "x", is wrong: a CIDR prefix is required
     locals << x = jsondecode("{") >>  ->  line 1 of a text is broken, so jsondecode() fails
+    locals << x = contains(["x"], null) >>  ->  argument 2, null, is null
+    locals << x = cidrhost("10.0.0.0/30", 9) >>  ->  argument 2, 9, is wrong: a number below 4 is required
+    locals << x = regex("(", "a") >>  ->  argument 1, "(", is wrong: a pattern that closes each bracket
+    locals << x = replace("a", "/(/", "") >>  ->  argument 2, "/(/", is wrong: a pattern that closes each bracket
+    locals << x = parseint("1", 99) >>  ->  argument 2, 99, is wrong: a base from 2 to 62 is required
+    locals << x = range(1, 2, 0) >>  ->  argument 3, 0, is wrong: a step other than 0 is required
+    locals << x = zipmap([null], [1]) >>  ->  argument 1, [null], is wrong: a list without nulls is required
+    locals << x = coalescelist("a", [1]) >>  ->  argument 1, "a", is wrong: a list is required
     locals << x = tonumber("x") >>  ->  argument 1 is wrong: a number is required
     locals << x = list(1) >>  ->  this function is gone, so use tolist()
     locals << x = format("%d", "x") >>  ->  argument 2, "x", is wrong: a number is required
@@ -122,6 +130,11 @@ RESOURCES = r'''
     variable "a" << type = bool; default = true >> T a << count = var.a >>  ->  A number is required
     variable "a" << type = list(string); default = ["a"] >> resource "random_pet" "p" << prefix = var.a >>
         ->  Inappropriate value for attribute "prefix": string required
+    variable "m" << type = map(string) >> T a << for_each = keys(var.m) >>  ->  It is a list, but has to be a map or a set
+    variable "m" << type = map(string) >> T a << for_each = values(var.m) >>  ->  It is a list, but has to be a map or a set
+    variable "m" << type = map(string) >> T a << for_each = lookup(var.m, "a") >>  ->  A map or a set is required
+    variable "l" << type = list(string) >> T a << for_each = concat(var.l, var.l) >>  ->  It is a list
+    variable "l" << type = list(string) >> T a << for_each = var.l[*] >>  ->  It is a list
     T a << for_each = [] >>  ->  It is a list, but has to be a map or a set
     T a << for_each = ["a"] >>  ->  It is a list, but has to be a map or a set
     T a << for_each = toset([1]) >>  ->  A set of strings is required
@@ -296,6 +309,9 @@ VALID = r'''
     variable "a" << default = 1 >> @terraform.tfvars a = {x = 1, x = 2}
     variable "a" << default = 1 >> @terraform.tfvars a = 1 + "x"
     variable "a" << default = 1 >> @terraform.tfvars.json {"//": "x", "a": 2}
+    variable "a" << default = 1 >> @terraform.tfvars.json {"//": "x", "a": 2, "//": "y"}
+    variable "a" << type = string; default = null; validation << condition = var.a == null || contains(["x"], var.a);
+        error_message = "x" >> >>
     @x.tf.json {"variable": {"a": {"default": "${x}", "description": "${y}"}}}
     resource "local_file" "f" << filename = "f"; sensitive_content = "x" >> output "a" << value =
         local_file.f.sensitive_content >>

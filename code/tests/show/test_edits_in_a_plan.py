@@ -50,6 +50,18 @@ class AnEditHasALineOfItsOwn(Engine):
               )
             """)
 
+    def test_also_where_an_element_comes_beside_it(self):
+        self.check('[{ n = "a", v = 1 }, 5]', '[{ n = "a", v = 2 }, "new", 5]', """
+            ~ input  = [
+                ~ {
+                    ~ v = 1 -> 2
+                      # (1 unchanged attribute hidden)
+                  },
+                + "new",
+                  # (1 unchanged element hidden)
+              ]
+            """)
+
     def test_texts_that_only_spell_the_same_json_are_shown_as_texts(self):
         self.check('"[1]"', '"[ 1 ]"', '~ input  = "[1]" -> "[ 1 ]"\n')
 
@@ -128,7 +140,7 @@ class AnErrorInAFunctionNamesTheArgument(Engine):
             join(",", "a")  ->  argument 2, "a", is a string, but a list is required.
             substr("a", 0)  ->  it takes at least 3 arguments, and has got 2.
             format("%s %d", "a", "b")  ->  argument 3, "b", is wrong: a number is required.
-            lookup({ a = 1 }, "b")  ->  argument 2, "b", is wrong: a key that the map has, or else a default, is required.
+            lookup({ a = 1 }, "b")  ->  argument 2, "b", is wrong: a key of the map, or a default, is required.
             slice([1], 0, 5)  ->  argument 3, 5, is wrong: an index inside the list is required.
             merge({}, [1])  ->  argument 2, [1], is wrong: a map is required.
             index(["a"], "b")  ->  argument 2, "b", is wrong: an element of the list is required.

@@ -203,7 +203,7 @@ class Numbers(Values):
         self.check(r"""
             [parseint("-10", 2), parseint("fF", 16), parseint("z", 36)]  ->  [-2,255,35]
             parseint("2", 2)  ->  error
-            parseint("0", 1)  ->  open
+            parseint("0", 1)  ->  error
             parseint("z", 37)  ->  open""")
 
     def test_a_range_has_at_most_1024_numbers(self):
