@@ -13000,17 +13000,25 @@ def unmatched_options(plan: Plan) -> Iterator[Diagnostic]:
                       if is_part(node, [without_keys(address)])]
             if blocks and (plan.errors or plan.kept.isdisjoint(blocks)):
                 continue  # the plan has not listed their instances
-            if option == "exclude" and may_spare_too_little(plan, without_keys(address)):
+            if option == "exclude" and may_spare_too_little(plan, address):
                 raise MinigraphError(problem)
             yield problem
 
 
-def may_spare_too_little(plan: Plan, block: str) -> bool:
-    """Return whether a misspelled -exclude could let the very object go that it should keep."""
-    if block not in plan.stack.blocks:
+def may_spare_too_little(plan: Plan, excluded: str) -> bool:
+    """Return whether an -exclude looks like a misspelling of an object that the plan destroys."""
+    import difflib
+
+    def spelling(address: Address) -> list[str]:
+        return [f"{key}".strip().casefold() for key in address.keys]
+    meant = read_address(excluded)
+    if meant.block not in plan.stack.blocks:
         return True
-    destroyed = [change.address for change in plan.changes if change.verb in ("delete", "replace")]
-    return any(is_part(without_keys(address), [block]) for address in destroyed)
+    lost = [read_address(change.address).part(0, len(meant.names)) for change in plan.changes
+            if change.verb in ("delete", "replace")]
+    return any(all(key is None or difflib.SequenceMatcher(None, typed, real).ratio() >= 0.7
+                   for key, typed, real in zip(meant.keys, spelling(meant), spelling(each)))
+               for each in lost if each.names == meant.names)
 
 
 def is_singled_out(address: str, names: Sequence[str]) -> bool:
@@ -13216,8 +13224,9 @@ def blocks_before_read(plan: Plan, node: str) -> set[str]:
         for module, use in around.waits_of(block):
             target = without_keys(module.prefix) + reference_target(use.reference, module.config)
             call = module.config.blocks.get(use.reference.target)
-            if call and call.kind == "module" and call.is_repeated and use.reference.whole[2:]:
-                continue  # OpenTofu does not find one instance of a module here, and reads at once
+            is_indirect = call and (call.kind == "module" or module is not around)
+            if call and is_indirect and call.is_repeated and use.reference.whole[2:]:
+                continue  # OpenTofu does not find a single instance here, and reads at once
             named.add(target)
             if module is not around or target not in plan.stack.resources:
                 starts.add(target)

@@ -155,6 +155,12 @@ class DataSources(Engine):
                       m=PAIR)
             self.assertEqual(waits, "read " in self.actions())
 
+    def test_nor_for_one_instance_of_a_resource_that_its_module_waits_for(self):
+        self.files({"a.txt": ""})
+        for name, waits in (("terraform_data.a", True), ("terraform_data.a[0]", False)):
+            self.root(thing("a", "count = 1") + call("m", f"depends_on = [{name}]"), m=READER)
+            self.assertEqual(waits, "read " in self.actions())
+
     def test_a_late_one_sees_the_new_file_and_does_not_own_it(self):
         self.applied(file("a", '"new"') + block("data.local_file.d", "filename = local_file.a.filename")
                      + file("b", "data.local_file.d.content"))
@@ -179,9 +185,11 @@ class Addresses(Engine):
             -exclude=module.m -exclude=terraform_data.r[0]  ->  r[1]""",
                    lambda words: self.actions(*words.split()).replace("create ", ""))
 
-    def test_to_exclude_a_key_that_is_not_there_is_an_error_only_where_it_could_cost_an_object(self):
+    def test_to_exclude_a_key_that_is_not_there_is_an_error_only_where_it_looks_like_one_that_goes(self):
         self.assertIn('Warning: -exclude=module.m["z"] matches nothing', self.run_main("apply", '-exclude=module.m["z"]').err)
-        self.stops('Error: -exclude=module.m["z"] matches nothing', "-destroy", '-exclude=module.m["z"]')
+        self.assertIn("Warning: -exclude", self.run_main("plan", "-destroy", '-exclude=module.m["z"]').err)
+        for address in ('module.m["X"]', 'module.m["x "].terraform_data.a', 'terraform_data.r["1"]'):
+            self.stops(f"Error: -exclude={address} matches nothing", "-destroy", f"-exclude={address}")
 
     def test_so_do_destroy_and_replace(self):
         self.done("apply")
