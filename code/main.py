@@ -13225,7 +13225,8 @@ def blocks_before_read(plan: Plan, node: str) -> set[str]:
             target = without_keys(module.prefix) + reference_target(use.reference, module.config)
             call = module.config.blocks.get(use.reference.target)
             is_indirect = call and (call.kind == "module" or module is not around)
-            if call and is_indirect and call.is_repeated and use.reference.whole[2:]:
+            has_key = len(use.reference.whole) > use.reference.target.count(".") + 1
+            if call and is_indirect and call.is_repeated and has_key:
                 continue  # OpenTofu does not find a single instance here, and reads at once
             named.add(target)
             if module is not around or target not in plan.stack.resources:

@@ -161,6 +161,11 @@ class DataSources(Engine):
             self.root(thing("a", "count = 1") + call("m", f"depends_on = [{name}]"), m=READER)
             self.assertEqual(waits, "read " in self.actions())
 
+    def test_but_for_all_instances_of_a_late_data_source(self):
+        late = block("data.local_file.late", "count = 1", 'filename = "main.tf"', "depends_on = [terraform_data.a]")
+        self.root(thing("a") + late + call("m", "depends_on = [data.local_file.late]"), m=READER)
+        self.assertIn("read module.m.data", self.actions())
+
     def test_a_late_one_sees_the_new_file_and_does_not_own_it(self):
         self.applied(file("a", '"new"') + block("data.local_file.d", "filename = local_file.a.filename")
                      + file("b", "data.local_file.d.content"))
