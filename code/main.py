@@ -4123,7 +4123,9 @@ def pattern_matches(pattern: str, text: str, most_ways: float,
     require(not looks_around, "a pattern that looks neither ahead nor back", argument)
     is_balanced = outline.count("(") == outline.count(")") + sum(
         piece.startswith("(?") and piece.endswith(")") for piece in pieces)
-    require(is_balanced, "a pattern that closes each bracket which it opens", argument)
+    has_quoted_part = r"\Q" in pieces  # in Go, a bracket between \Q and \E is a plain character
+    require(is_balanced or has_quoted_part, "a pattern that closes each bracket which it opens",
+            argument)
     repeats = sum(map(outline.count, "*+{"))
     ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
     ways <<= outline.count(")") if "|" in outline else 0

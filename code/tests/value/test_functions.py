@@ -166,6 +166,7 @@ class Patterns(Values):
             regex("(?=a)a", "a")  ->  error
             regex("a++", "a")  ->  open
             regex("a{,2}", "a")  ->  open
+            regex("\\Q(\\E", "a(b")  ->  open
             regex("(a)\\1", "aa")  ->  open
             regex("(?i)é", "É")  ->  open
             regex("a(?i)b", "aB")  ->  open
