@@ -2321,8 +2321,9 @@ def overridden(base: Block, new: Block) -> Block:
     replaced = {*new.body, *(found.labels[0] for found in nested_blocks(new.body, "dynamic", 1))}
     for block in (base, new):
         for name, value in block.body.items():
-            is_merged = name == "dynamic" or name == "lifecycle" and block is new
-            if not is_merged and (block is new or name not in replaced - {"lifecycle"}):
+            is_merged = name == "dynamic" or (name == "lifecycle" and block is new)
+            is_replaced = block is base and name in replaced and name != "lifecycle"
+            if not (is_merged or is_replaced):
                 body.add(name, value, spot_inside(block, (name,)))
         for labels, inner, path in nested_blocks(block.body, "dynamic", 1):
             if block is new or labels[0] not in replaced:
@@ -6673,14 +6674,17 @@ def type_in(node: Expression) -> Value:
     return kind
 
 
+SWITCHED_ON = (True, "true", "1")  # the ways to write a flag that is on
+
+
 def is_set(block: Block, flag: str, default: bool = False) -> bool:
     """Return the value of a flag such as ``sensitive``."""
-    return block.body.get(flag, default) in (True, "true", "1")
+    return block.body.get(flag, default) in SWITCHED_ON
 
 
 def has_lifecycle_flag(block: Block | None, flag: str) -> bool:
     """Return whether a block is there and sets a flag such as ``prevent_destroy``."""
-    return block is not None and settings_of(block.body, "lifecycle").get(flag) in (True, "true", "1")
+    return block is not None and settings_of(block.body, "lifecycle").get(flag) in SWITCHED_ON
 
 
 def given_value(given: Given, variable: Block) -> Value:
@@ -11795,7 +11799,8 @@ def settings_flaws(config: Config, block: Block) -> Flaws:
     body = block.body
     if "required_version" in body:
         yield from version_flaws(block, ("required_version",))
-        if any(each[3] for each in constraints_in(str(body["required_version"])) or ()):
+        pre_releases = (each[3] for each in constraints_in(str(body["required_version"])) or ())
+        if any(pre_releases):
             yield ("required_version",), "Invalid version constraint", "It cannot name a pre-release."
     if "experiments" in body:
         yield ("experiments",), "Unsupported experiments", "No finished release has any. Remove it."
@@ -34716,7 +34721,8 @@ def configured_part(stack: Stack, host: str) -> Document:
                 form.setdefault("resources", []).append({
                     **head, "provider_config_key": key, "schema_version": 0,
                     **arguments_form(config, block)})
-    return {**present(provider_config=dict(sorted(providers.items()))), "root_module": modules[stack.config]}
+    return {**present(provider_config=dict(sorted(providers.items()))),
+            "root_module": modules[stack.config]}
 
 
 def relevant_attributes(plan: Plan) -> list[Document]:
@@ -34871,9 +34877,9 @@ def element_edits(before: list[Value], after: list[Value]) -> list[str]:
             lines += unchanged_note(len(old), "element")
             continue
         # Where elements come or go too, the first objects of both sides are taken for the same.
-        pairs = [*itertools.takewhile(
-            lambda pair: all(isinstance(each, dict) for each in pair), zip(old, new))]
-        pairs = [*zip(old, new)] if len(old) == len(new) else pairs
+        pairs = [*zip(old, new)]
+        if len(old) != len(new):
+            pairs = [*takewhile(lambda pair: all(isinstance(each, dict) for each in pair), pairs)]
         for pair in pairs:
             lines += signed(" ", value_lines(pair[0]), end=",") if same(*pair) else (
                 signed("~", edit_lines(*pair), end=","))
