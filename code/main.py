@@ -958,7 +958,6 @@ class Origin(NamedTuple):
 NO_ORIGIN = Origin("a value")
 UNTIL_APPLY = "is unknown until apply"
 HAS_ERROR = "has an error that a real plan will explain"
-UNREPEATABLE = ("unrepeatable",)
 
 
 class OutsideKind(Enum):
@@ -972,13 +971,83 @@ class OutsideKind(Enum):
     MACHINE = auto()
 
 
+class Recipe(NamedTuple):
+    """How an unknown value is made of others, as in Recipe("template", ("a-", another unknown)).
+
+    Two unknown values are equal only if their recipes are. An input that is costly and seldom
+    needed is a ``partial``. The inputs of a function or an operator are its arguments, in their
+    order. Those of the operations below are a record, which ``inputs_as`` returns.
+    """
+
+    operation: str
+    inputs: tuple[Value, ...] = ()
+
+
+class ConditionInputs(NamedTuple):
+    """The inputs of the operation "?"."""
+
+    test: Value
+    if_true: Value
+    if_false: Value
+
+    @property
+    def results(self) -> list[Value]:
+        """The two values that it chooses from."""
+        return [self.if_true, self.if_false]
+
+
+class IndexInputs(NamedTuple):
+    """The inputs of the operation "index", which is a[b] or a.b."""
+
+    whole: Value
+    key: Value
+
+
+class RoundsInputs(NamedTuple):
+    """The inputs of the operations "for" and "splat"."""
+
+    collection: Value  # what decides which rounds there are
+    conditions_and_keys: Value  # a condition and a key for each round, in one list
+    makes: str  # "tuple", "object", "groups" or "template"
+    values: Value  # one for each round
+
+
+class InstancesInputs(NamedTuple):
+    """The inputs of the operation "instances": all objects of a block, whose keys are unknown."""
+
+    keys: Value
+    block: str
+
+
+class OutsideInputs(NamedTuple):
+    """The inputs of the operation "outside": a value that is not in the repository."""
+
+    kind: OutsideKind
+    name: str
+
+
+class IdInputs(NamedTuple):
+    """The inputs of the operation "id": an attribute that tells an object from all others."""
+
+    attribute: str  # with its type, as in "aws_vpc.arn"
+    address: str
+
+
+class NewAttributeInputs(NamedTuple):
+    """The inputs of the operation "new": an attribute that the next apply will give an object."""
+
+    address: str
+    attribute: str
+
+
+NamedInputs = TypeVar("NamedInputs")
+UNREPEATABLE = Recipe("unrepeatable")
+
+
 class Unknown:
     """A value that is not known yet. If its type is known, ``sample`` is a value of that type."""
 
-    # The recipe says how the value is made of others, as in ("template", "a-", another unknown).
-    # Two values are equal only if their recipes are. A part that is costly and seldom needed is a
-    # ``partial``. Whoever gives no recipe gets UNREPEATABLE, and so a value that equals no other.
-    recipe: tuple[Any, ...]
+    recipe: Recipe  # whoever gives none gets UNREPEATABLE, and so a value that equals no other
     shapes: tuple[Value, ...] = ()  # the types with sets or objects to which it was converted
     depth = 0  # how many recipes are nested in this one
     has_secret_parts = False  # in a recipe, the values have lost their sensitive marks
@@ -989,10 +1058,10 @@ class Unknown:
     refined = False  # whether the real tools may know bounds of the value, which we do not track
 
     def __init__(self, sample: Value = None, origin: Origin = NO_ORIGIN,
-                 recipe: tuple[Any, ...] = ()) -> None:
+                 recipe: Recipe = UNREPEATABLE) -> None:
         self.sample = sample  # lets type errors be caught before the value is known
         self.origin = origin
-        self.recipe = recipe or UNREPEATABLE
+        self.recipe = recipe
 
     def __repr__(self) -> str:
         return "UNKNOWN"
@@ -1011,7 +1080,7 @@ def unknown_because(*origin: Value, **more: Value) -> Unknown:
 
 def outside_value(source: OutsideKind, origin: Origin, sample: Value = None) -> Unknown:
     """Return a value from outside the repository, which equals each other one of its name."""
-    return Unknown(sample, origin, ("outside", source, origin.name))
+    return Unknown(sample, origin, Recipe("outside", OutsideInputs(source, origin.name)))
 
 
 UNKNOWN = Unknown()
@@ -3368,7 +3437,7 @@ class LazyObject(Unknown):
     not_null = True
 
     def __init__(self, address: str, attribute: Callable[[str], Value],
-                 recipe: tuple[Any, ...], is_resource: bool = False) -> None:
+                 recipe: Recipe, is_resource: bool = False) -> None:
         super().__init__(None, Origin(address, "minigraph knows only one attribute at a time"),
                          recipe)
         self.attribute = attribute
@@ -3573,24 +3642,37 @@ def unknown_from(operation: str, inputs: Sequence[Value], sample: Value = None,
     causes = unknowns_in(list(inputs) if blamed is None else blamed) or [UNKNOWN]
     choose = max if operation in ALWAYS_LATE else min
     origin = choose(causes, key=lambda each: bool(each.origin.resource)).origin
-    result = Unknown(sample, origin, (operation, *inputs))
+    kept = inputs if isinstance(inputs, tuple) else tuple(inputs)  # a record stays one
+    result = Unknown(sample, origin, Recipe(operation, kept))
     result.refined = any(each.refined for each in causes)
     result.not_null = sample is not None
     result.depth = 1 + max(getattr(each, "depth", 0) for each in [*causes, *inputs])
     if result.depth > RECIPE_DEPTH:  # start anew, so that nobody has to recurse without end
-        result.recipe = ("opaque", unknown_symbol(result))
+        result.recipe = Recipe("opaque", (unknown_symbol(result),))
         result.depth = 0
     return result
 
 
 def operation_of(value: Value) -> str:
     """Return what made an unknown value, such as "template" or "==", and "" for other values."""
-    return str(value.recipe[0]) if isinstance(value, Unknown) else ""
+    return value.recipe.operation if isinstance(value, Unknown) else ""
+
+
+def inputs_as(record: type[NamedInputs], value: Value) -> NamedInputs | None:
+    """Return the inputs of a value if it is unknown and they are such a record, and else None."""
+    inputs = value.recipe.inputs if isinstance(value, Unknown) else None
+    return inputs if isinstance(inputs, record) else None
+
+
+def outside_kind(value: Value) -> OutsideKind | None:
+    """Return from where outside a value comes, or None if it is made of others."""
+    outside = inputs_as(OutsideInputs, value)
+    return outside.kind if outside else None
 
 
 def is_bare(value: Value) -> bool:
     """Return whether a value is unknown, and is not the result of an operation."""
-    return operation_of(value) in ("outside", *UNREPEATABLE)
+    return operation_of(value) in ("outside", UNREPEATABLE.operation)
 
 
 def in_doubt(value: Unknown) -> Unknown:
@@ -3704,12 +3786,12 @@ def recipe_symbol(value: Unknown, path: Path) -> str:
         return parts[0] if len(parts) == 1 else short_symbol(parts)
     if path:
         return short_symbol([recipe_symbol(value, ()), *map(repr, path)])
-    return short_symbol([*map(value_symbol, value.recipe)])
+    return short_symbol([repr(value.recipe.operation), *map(value_symbol, value.recipe.inputs)])
 
 
-def deciding_parts(recipe: tuple[Any, ...], path: Path) -> list[str] | None:
+def deciding_parts(recipe: Recipe, path: Path) -> list[str] | None:
     """Return symbols of all that decides one part of a result, or None if all its inputs do."""
-    operation, *inputs = recipe
+    operation, inputs = recipe
     each = (Within.EACH, *path)
     # 1. A part of a part is a part of the whole. With an unknown key, it is that of any row.
     if operation in ("index", "lookup"):
@@ -3724,10 +3806,10 @@ def deciding_parts(recipe: tuple[Any, ...], path: Path) -> list[str] | None:
     if operation == "splat.value":
         return [operation, part_symbol(inputs[0], (Within.LISTED, *path))]
     # 3. One of several values has the part of one of them.
-    if operation == "?":
-        results = [part_symbol(value, path) for value in inputs[1:]]
+    if isinstance(inputs, ConditionInputs):
+        results = [part_symbol(value, path) for value in inputs.results]
         is_idle = results[0] == results[1] and bool(path)
-        return results[:1] if is_idle else [operation, value_symbol(inputs[0]), *results]
+        return results[:1] if is_idle else [operation, value_symbol(inputs.test), *results]
     if operation == "try" and path:
         return [operation, part_symbol(inputs[0], path), part_symbol(inputs[1], each),
                 *map(value_symbol, inputs[2:])]
@@ -3743,46 +3825,60 @@ def deciding_parts(recipe: tuple[Any, ...], path: Path) -> list[str] | None:
         return [operation, part_symbol(inputs[0], (Within.SIZE,))]
     if operation == "objects" and not path:
         return [operation, part_symbol(inputs[0], (Within.KEYS,)), value_symbol(inputs[1])]
-    return parts_of_collection(operation, inputs, path) if path else None
+    return parts_of_collection(recipe, path) if path else None
 
 
-def parts_of_collection(operation: str, inputs: list[Value], path: Path) -> list[str] | None:
+def parts_of_collection(recipe: Recipe, path: Path) -> list[str] | None:
     """Return ``deciding_parts`` for an operation that makes a collection."""
+    operation, inputs = recipe
     step, rest = path[0], path[1:]
-    is_map = operation in ("merge", "object", "zipmap") or operation == "for" and (
-        inputs[2] != "tuple")
-    is_outline = step is Within.SIZE or step is Within.KEYS and (is_map or operation == "objects")
-    if step is Within.KEYS and not is_outline or is_map and step in (Within.LISTED,
-                                                                     Within.FLATTENED):
+    makes = inputs.makes if isinstance(inputs, RoundsInputs) else ""
+    is_map = operation in ("merge", "object", "zipmap") or makes not in ("", "tuple")
+    has_keys = is_map or operation == "objects"
+    is_outline = step in (Within.SIZE, Within.KEYS)
+    if step is Within.KEYS and not has_keys or is_map and step in (Within.LISTED, Within.FLATTENED):
         return None
     each = path if step is Within.FLATTENED else (Within.EACH, *rest)
     # 1. Some inputs decide the keys, and others hold the elements.
-    if operation in ("for", "splat") and inputs[2] != "template":
-        if inputs[2] == "groups" and not is_outline:
-            return None
-        keys, elements = value_symbol(inputs[:3]), inputs[3]
-    elif operation in ("object", "zipmap"):
-        keys, elements = value_symbol(inputs[0]), inputs[1]
-    elif operation == "objects":
-        keys, elements = part_symbol(inputs[0], (Within.KEYS,)), inputs[1]
+    if makes == "groups" and not is_outline:
+        return None
+    if apart := keys_and_elements(recipe):
+        keys, elements = apart
+        return [operation, keys] if is_outline else (
+            [operation, keys, repr(step), part_symbol(elements, each)])
     # 2. Of several maps, the last one that has a key gives its value.
-    elif operation == "merge" and isinstance(step, str):
-        maps = [*map(unmarked, inputs)]
-        last = max((at for at, table in enumerate(maps) if step in as_map(table)), default=0)
-        return [part_symbol(table, path) for table in maps[last:]
-                if isinstance(table, Unknown) or step in as_map(table)]
+    if operation == "merge" and isinstance(step, str):
+        return [part_symbol(table, path) for table in maps_that_may_give(step, inputs)]
     # 3. The others keep the elements of their inputs.
-    elif operation in ("merge", "concat", "values"):
+    if operation in ("merge", "concat") or operation == "values" and step is not Within.FLATTENED:
         steps = (step,) if is_outline else each
-        return None if operation == "values" and step is Within.FLATTENED else [
-            operation, repr(step), *(part_symbol(value, steps) for value in inputs)]
-    elif operation == "flatten":
+        return [operation, repr(step), *(part_symbol(value, steps) for value in inputs)]
+    if operation == "flatten":
         steps = (Within.FLATTENED, *((Within.SIZE,) if is_outline else rest))
         return [operation, repr(step), part_symbol(inputs[0], steps)]
-    else:
-        return None
-    return [operation, keys] if is_outline else (
-        [operation, keys, repr(step), part_symbol(elements, each)])
+    return None
+
+
+def keys_and_elements(recipe: Recipe) -> tuple[str, Value] | None:
+    """Return a symbol of the keys of a collection, and its elements, if its recipe has them apart."""
+    operation, inputs = recipe
+    if isinstance(inputs, RoundsInputs) and inputs.makes != "template":
+        deciding = [inputs.collection, inputs.conditions_and_keys, inputs.makes]
+        return value_symbol(deciding), inputs.values
+    if operation in ("object", "zipmap"):
+        keys, elements = inputs[:2]
+        return value_symbol(keys), elements
+    if operation == "objects":
+        for_each, objects = inputs
+        return part_symbol(for_each, (Within.KEYS,)), objects
+    return None
+
+
+def maps_that_may_give(key: str, merged: Sequence[Value]) -> list[Value]:
+    """Return the last of some merged maps that has a key, and the unknown ones after it."""
+    maps = [*map(unmarked, merged)]
+    last = max((at for at, table in enumerate(maps) if key in as_map(table)), default=0)
+    return [table for table in maps[last:] if isinstance(table, Unknown) or key in as_map(table)]
 
 
 def inner_type(kind: Value, step: Value) -> Value:
@@ -3837,7 +3933,7 @@ def comparable_text(value: Value) -> str:
 @cached_for_one_command
 def template_symbol(value: Unknown) -> str:
     """Return a partly known string for ``comparable_text``. A very long one becomes one symbol."""
-    text = "".join(map(comparable_text, value.recipe[1:]))
+    text = "".join(map(comparable_text, value.recipe.inputs))
     return text if len(text) < 100_000 else value_symbol(value)
 
 
@@ -4310,9 +4406,9 @@ def is_sure_to_lack(table: Value, key: Unknown) -> bool:
 
 def cells_behind(value: Value) -> list[Value]:
     """Return what a value may be, if it is a part of an unknown row of a table. Else it is itself."""
-    if operation_of(value) != "index":
+    if not (index := inputs_as(IndexInputs, value)):
         return [value]
-    _, whole, step = value.recipe
+    whole, step = index
     tables = cells_behind(whole)
     if isinstance(step, Unknown) and all(isinstance(each, dict) for each in tables):
         return [row for each in tables for row in each.values()]
@@ -4344,12 +4440,12 @@ def table_that_gives(merged: Value, key: Value) -> Document | None:
             merged.sample not in (None, ANY)):
         return None
     found = None
-    for each in reversed(merged.recipe[1:]):
+    for each in reversed(merged.recipe.inputs):
         if isinstance(each, dict):
             found = found or (each if key in each else None)
             continue
         # A real plan has to know the row too, or all of the merge would be unknown to it.
-        table, chooser = each.recipe[1:] if operation_of(each) == "index" else (None, None)
+        table, chooser = inputs_as(IndexInputs, each) or (None, None)
         rows = as_map(table).values()
         if not (rows and is_input(chooser) and all(isinstance(row, dict) for row in rows)):
             return None
@@ -4360,8 +4456,7 @@ def table_that_gives(merged: Value, key: Value) -> Document | None:
 
 def is_input(value: Value) -> bool:
     """Return whether a value is a variable, the workspace or get_env(), which any plan knows."""
-    return operation_of(value) == "get_env" or (
-        operation_of(value) == "outside" and value.recipe[1] in INPUT_KINDS)
+    return operation_of(value) == "get_env" or outside_kind(value) in INPUT_KINDS
 
 
 def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
@@ -4375,7 +4470,7 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
             if is_sure_to_lack(value, step):
                 raise MissingElement(value, step.origin.name, text)
             value = possible_rows(value, step)
-            value = unknown_from("index", [value, step], blamed=step).but(refined=True)
+            value = unknown_from("index", IndexInputs(value, step), blamed=step).but(refined=True)
         elif isinstance(value, LazyObject) and isinstance(step, str):
             value = value.attribute(step)
         elif (table := table_that_gives(value, step)) is not None:
@@ -4393,7 +4488,7 @@ def follow(value: Value, steps: Sequence[Any], text: str = "") -> Value:
                 raise MissingElement(value, step, text)
             elif sample is not None:
                 sample = sample_of(follow(sample, [step], text))
-            value = unknown_from("index", [value, step])
+            value = unknown_from("index", IndexInputs(value, step))
             value.sample = sample
         elif isinstance(value, dict) and convert(step, STRING) in value:
             value = value[convert(step, STRING)]
@@ -5777,7 +5872,7 @@ def path_patterns(value: Value) -> list[str]:
     """Return what a partly known text may be, with a WILDCARD for each piece that stays open."""
     value = unmarked(value)
     operation = operation_of(value)
-    inputs = [unmarked(each) for each in value.recipe[1:]] if operation else []
+    inputs = [unmarked(each) for each in value.recipe.inputs] if operation else []
     choices: list[Value] = []
     pieces: list[Value] = []
     # 1. It is one of several values.
@@ -6302,7 +6397,7 @@ class Evaluator:
 
     def uncomputed(self, node: Expression, bound: Bound) -> Value:
         """Return what stands for an expression in a corner of the language that we lack."""
-        recipe = "opaque", partial(self.ingredients, node, bound)
+        recipe = Recipe("opaque", (partial(self.ingredients, node, bound),))
         if node.kind == "call":
             return Unknown(getattr(FUNCTIONS.get(node.value), "gives", ANY),
                            Origin(f"{node.value}()"), recipe)
@@ -6437,8 +6532,8 @@ class Evaluator:
         if type(items) is Unknown:
             inner = {**bound, "*": unknown_from("splat.value", [items])}
             size = unknown_from("length", [items])
-            result = unknown_from("splat", [size, [], "tuple",
-                                            partial(self.possible_results, [each], [inner])])
+            values = partial(self.possible_results, [each], [inner])
+            result = unknown_from("splat", RoundsInputs(size, [], "tuple", values))
             return in_doubt(result) if items.not_null and items.sample != [] else result
         if unmarked(items) is None:
             require(not isinstance(sample_of(items), list), "a list that is not null")
@@ -6605,7 +6700,8 @@ class Evaluator:
             if self.opened(self.possible_result(test, inner)) is False:
                 return self.looped(node, [], bound)
         elif operation_of(collection) == "toset":  # the real tools go through such a set
-            if not isinstance(self.looped(node, SetValue(collection.recipe[1]), bound), Unknown):
+            elements = SetValue(collection.recipe.inputs[0])
+            if not isinstance(self.looped(node, elements, bound), Unknown):
                 return in_doubt(result)
         return result
 
@@ -6613,9 +6709,9 @@ class Evaluator:
                   blamed: Value) -> Unknown:
         """Return the unknown result of a "for". Its recipe has the keys apart from the values."""
         _, test, key, value = node.parts
-        return unknown_from("for", [known, partial(self.possible_results, [test, key], rounds),
-                                    node.value.makes,
-                                    partial(self.possible_results, [value], rounds)], blamed=blamed)
+        inputs = RoundsInputs(known, partial(self.possible_results, [test, key], rounds),
+                              node.value.makes, partial(self.possible_results, [value], rounds))
+        return unknown_from("for", inputs, blamed=blamed)
 
     def rounds(self, node: Expression, collection: Value,
                bound: Bound) -> Iterator[tuple[Value, Bound, Value]]:
@@ -6882,7 +6978,7 @@ def either_of(holds: Unknown, one: Value, other: Value) -> Value:
     if not unknowns and identity_of(one) == identity_of(other):
         if not holds.origin.resource or type(sides[0]) in (int, Decimal, type(None)):
             return convert(one, kind)
-    result = unknown_from("?", [holds, *sides], kind, holds)
+    result = unknown_from("?", ConditionInputs(holds, *sides), kind, holds)
     result.not_null = all(getattr(side, "not_null", side is not None) for side in sides)
     result.refined = kind != STRING or bool(unknowns)
     lengths = [len(side) for side in sides if isinstance(side, COLLECTIONS)]
@@ -7039,7 +7135,8 @@ class Supposition(NamedTuple):
             if steps in changed:
                 return self.value(".".join([f"{source}", *steps]))
             if any(each[:len(steps)] == steps for each in changed):
-                return LazyObject(value.origin.name, partial(part, *steps), ("block", value, self.age))
+                return LazyObject(value.origin.name, partial(part, *steps),
+                                  Recipe("block", (value, self.age)))
             return value
         return part()
 
@@ -7292,7 +7389,7 @@ def given_value(given: Given, variable: Block) -> Value:
         # It depends on the release of Terragrunt whether a plain variable gets the text "null".
         choice = outside_value(OutsideKind.OBJECT, Origin(
             f"the null in {variable.address}", "Terragrunt may pass as a text"), BOOL)
-        return unknown_from("?", [choice, None, "null"])
+        return unknown_from("?", ConditionInputs(choice, None, "null"))
     if not isinstance(given_as, str):  # Terragrunt passes it as JSON
         return encode_json(wholly_unmarked(given_as)) if is_plain else given_as
     if is_plain:
@@ -7801,7 +7898,7 @@ class ModuleInstance(Evaluator):
             return as_sensitive(value) if is_secret else value
         keys = self.instances(block)
         if isinstance(keys, Unknown):
-            return in_doubt(unknown_from("instances", [keys, self.address_of(block)]))
+            return in_doubt(unknown_from("instances", InstancesInputs(keys, self.address_of(block))))
         objects = {key: self.lazy_object(block, key) for key in keys}
         if "count" in block.body:
             return list(objects.values())
@@ -7813,8 +7910,8 @@ class ModuleInstance(Evaluator):
         """Return one instance of a resource or a module call."""
         address = self.address_of(block, key)
         read = self.output if block.kind == "module" else self.attribute
-        return LazyObject(address, partial(read, block, key),
-                          ("outside", OutsideKind.OBJECT, address), block.kind == "resource")
+        recipe = Recipe("outside", OutsideInputs(OutsideKind.OBJECT, address))
+        return LazyObject(address, partial(read, block, key), recipe, block.kind == "resource")
 
     def argument(self, block: Block, path: Path, key: Value = None) -> Value:
         """Return the value of an argument in one instance of a block."""
@@ -7901,7 +7998,7 @@ class ModuleInstance(Evaluator):
     def with_secret_keys(self, block: Block, instances: Document) -> Value:
         """Return instances whose keys must not be shown. Here they count as unknown."""
         origin = Origin(f"a key of {self.address_of(block)}", "may be a secret")
-        return Unknown(None, origin, ("secret", instances))
+        return Unknown(None, origin, Recipe("secret", (instances,)))
 
     def bound_in(self, block: Block, key: Value) -> Bound:
         """Return the values of ``each`` and ``count`` in one instance of a block."""
@@ -8512,7 +8609,7 @@ def awaited_origins(value: Unknown) -> list[Origin]:
     found = [value]
     seen = {value}
     for each in found:  # the list grows in the loop
-        for part in unknowns_in(list(each.recipe)):
+        for part in unknowns_in(list(each.recipe.inputs)):
             if part not in seen:
                 seen.add(part)
                 found.append(part)
@@ -19904,7 +20001,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 #                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run,
 #                  blocks_with_objects, required_keys, is_read_again, errors_on_any_state,
 #                  validation_errors
-#   its stakes:    Stake, Harm, SupposedChange, Ground, DecidingValues, outside_kind
+#   its stakes:    Stake, Harm, SupposedChange, Ground, DecidingValues
 
 
 # --- how two values differ ------------------------------------------------------------
@@ -19941,9 +20038,9 @@ def without_common(was: list[Value], becomes: list[Value]) -> list[list[tuple[in
 def is_distinct_list(value: Value) -> bool:
     """Return whether a value comes from a data source's list in which no element stands twice."""
     while operation_of(value) in KEEPING_DISTINCT:
-        value = value.recipe[1]
+        value = value.recipe.inputs[0]
     distinct = type_row(operation_of(value)).get("distinct", ())
-    return bool(distinct) and value.recipe[1] in distinct
+    return bool(distinct) and value.recipe.inputs[0] in distinct
 
 
 def how_different(was: Value, becomes: Value) -> int:
@@ -19993,17 +20090,18 @@ def how_lists_differ(was: list[Value], becomes: list[Value]) -> int:
 def how_results_differ(was: Value, becomes: Value) -> int | None:
     """Compare two unknown results of the same operation, or return None if that tells nothing."""
     operation = operation_of(was)
+    old, new = list(was.recipe.inputs), list(becomes.recipe.inputs)
     # 1. md5(a) and md5(b) differ just as a and b do.
     if operation in TELLING_APART or "faithful" in type_row(operation):
-        return how_different(list(was.recipe), list(becomes.recipe))
+        return how_different(old, new)
     # 2. "${a}-x" differs from "${b}-x" if a and b do. Two changed pieces could cancel out.
-    if operation == "template" and len(was.recipe) == len(becomes.recipe):
-        changed = [level for level in map(how_different, was.recipe, becomes.recipe) if level]
+    if operation == "template" and len(old) == len(new):
+        changed = [level for level in map(how_different, old, new) if level]
         return DIFFERS if changed == [DIFFERS] else None
-    if operation not in ("id", "index"):
+    if not (inputs_as(IdInputs, was) or inputs_as(IndexInputs, was)):
         return None
-    _, old_whole, old_key = was.recipe
-    _, new_whole, new_key = becomes.recipe
+    old_whole, old_key = old
+    new_whole, new_key = new
     # 3. Two objects of one type have two ids, and no zone stands twice in a list of zones.
     if (operation == "id" or is_distinct_list(old_whole)) and is_known([old_key, new_key]):
         return DIFFERS if how_different(old_whole, new_whole) == SAME else MAY_DIFFER
@@ -20034,7 +20132,7 @@ def document_in(value: Value) -> Value:
     with suppress(ValueError):
         if isinstance(value, str):
             return exact_json(value)
-    return value.recipe[1] if operation_of(value) == "jsonencode" else value
+    return value.recipe.inputs[0] if operation_of(value) == "jsonencode" else value
 
 
 def loose_level(kind: str, was: Value, becomes: Value) -> int:
@@ -20274,8 +20372,9 @@ class ArgumentRules(NamedTuple):
     def level_of(self, path: Path, was: Value, becomes: Value) -> int:
         """Return ``how_different`` two values are to the provider."""
         # What was one of a few values differs for sure from any that is none of them.
-        if operation_of(was) == "?" and is_known([*was.recipe[2:], becomes]) and becomes is not None:
-            if all(self.level_of(path, each, becomes) == DIFFERS for each in was.recipe[2:]):
+        condition = inputs_as(ConditionInputs, was)
+        if condition and is_known([*condition.results, becomes]) and becomes is not None:
+            if all(self.level_of(path, each, becomes) == DIFFERS for each in condition.results):
                 return DIFFERS
         level = self.plain_level_of(path, was, becomes)
         kinds = self.exact("loose", path) or [  # of a block, the provider overlooks only the end
@@ -20405,8 +20504,8 @@ class ArgumentRules(NamedTuple):
 
 def highest_count(count: Value) -> int:
     """Return the larger result of an unknown count such as a ? 3 : 0, or 0 if it has none."""
-    if operation_of(count) == "?":
-        return max(map(highest_count, count.recipe[2:]))
+    if condition := inputs_as(ConditionInputs, count):
+        return max(map(highest_count, condition.results))
     return count if type(count) is int and count <= MAX_INSTANCES else 0
 
 
@@ -20415,14 +20514,14 @@ def entries_of_loop(value: Value) -> Document:
 
     No two of its keys can be equal, so each value stays with its key whatever else is added.
     """
-    if operation_of(value) != "for" or value.shapes or value.origin.resource:
+    loop = inputs_as(RoundsInputs, value)
+    if not loop or value.shapes or value.origin.resource:
         return {}
-    known, keys, makes, values = value.recipe[1:]
-    if makes != "object" or not isinstance(known, list):
+    if loop.makes != "object" or not isinstance(loop.collection, list):
         return {}
-    conditions_and_keys = computed_part(keys)
+    conditions_and_keys = computed_part(loop.conditions_and_keys)
     names = map(value_symbol, map(list, zip(conditions_and_keys[::2], conditions_and_keys[1::2])))
-    return dict(zip(names, computed_part(values)))
+    return dict(zip(names, computed_part(loop.values)))
 
 
 def place_of_provider(settings: Document) -> Document:
@@ -20440,7 +20539,7 @@ def place_of_provider(settings: Document) -> Document:
 
 def account_of_role(arn: Value) -> Value:
     """Return an ARN without the name of its role, since all roles of an account see the same."""
-    pieces = list(arn.recipe[1:]) if operation_of(arn) == "template" else [arn]
+    pieces = list(arn.recipe.inputs) if operation_of(arn) == "template" else [arn]
     for number, piece in enumerate(pieces):
         if isinstance(piece, str) and ":role/" in piece:
             return joined_text([*pieces[:number], piece.partition(":role/")[0]])
@@ -20555,7 +20654,7 @@ class ForecastInstance(ModuleInstance):
         if value is bound["each"]["key"]:  # it goes over a set
             value = own_key
         elif entries := self.remembered(f"{block.address}'s entries", self.lasting_entries, block):
-            value = value.but(recipe=("each.value", entries))
+            value = value.but(recipe=Recipe("each.value", (entries,)))
         return {"each": {"key": own_key, "value": value}}
 
     def lasting_entries(self, block: Block) -> Document:
@@ -20659,18 +20758,18 @@ class ForecastInstance(ModuleInstance):
     def block_value(self, block: Block) -> Value:
         """Return a block's value. If its keys are not known, it is made of some that stand in."""
         value = super().block_value(block)
-        if block.kind not in ("module", *RESOURCES) or operation_of(value) != "instances":
+        instances = inputs_as(InstancesInputs, value)
+        if block.kind not in ("module", *RESOURCES) or not instances:
             return value
-        switch = value.recipe[1]
         objects = [self.lazy_object(block, key) for key in self.keys_of(block)]
-        is_single = repetition_of(block)[-1] == "enabled"
-        return value.but(recipe=("?", switch, objects[0], None) if is_single
-                         else ("objects", switch, objects))
+        if repetition_of(block)[-1] == "enabled":
+            return value.but(recipe=Recipe("?", ConditionInputs(instances.keys, objects[0], None)))
+        return value.but(recipe=Recipe("objects", (instances.keys, objects)))
 
     def lazy_object(self, block: Block, key: Value) -> LazyObject:
         """Return one instance of a block. As a whole, it changes with all that it holds."""
         found = super().lazy_object(block, key)
-        found.recipe = ("whole object", partial(self.signs, block, key))
+        found.recipe = Recipe("whole object", (partial(self.signs, block, key),))
         return found
 
     def signs(self, block: Block, key: Value) -> list[Value]:
@@ -20766,13 +20865,13 @@ class ForecastInstance(ModuleInstance):
             arguments = self.arguments(block, key)
             if "faithful" in type_row(address.kind):
                 arguments = without_defaults(address.kind, arguments)
-            value.recipe = (address.kind, name, arguments)
+            value.recipe = Recipe(address.kind, (name, arguments))
             if self.is_new_side and is_read_again(self.inputs.supposition, address.block, name):
-                value.recipe = ("read again", name, str(address))
+                value.recipe = Recipe("read again", (name, str(address)))
                 value.origin = Origin(f"{address}.{name}", "may follow from a changed file")
             value = self.inputs.supposition.outputs(value, address.block)
         elif name in ("id", "arn", "self_link"):
-            value.recipe = ("id", f"{address.kind}.{name}", str(address))
+            value.recipe = Recipe("id", IdInputs(f"{address.kind}.{name}", str(address)))
             value.not_null = True
             value.is_not = {""}
         return value
@@ -20872,7 +20971,7 @@ def new_attribute(address: Address, name: str, is_sure: bool) -> Unknown:
     """Return the symbol of an attribute that is unknown until apply, or only may be."""
     full = f"{address}.{name}"
     origin = Origin(full, "is unknown until apply", str(address) if is_sure else "")
-    symbol = Unknown(None, origin, ("new", str(address), name))
+    symbol = Unknown(None, origin, Recipe("new", NewAttributeInputs(str(address), name)))
     symbol.not_null = (address.kind, name) == ("terraform_data", "id")
     return symbol
 
@@ -20884,7 +20983,7 @@ def with_written_block(symbol: Unknown, blocks: Value) -> Value:
     written = as_map(blocks[0])
     return [LazyObject(symbol.origin.name,
                        lambda name: written.get(name) or follow(symbol, (0, name)),
-                       ("block", symbol, blocks))]
+                       Recipe("block", (symbol, blocks)))]
 
 
 def arguments_of(body: Term) -> Document:
@@ -21612,9 +21711,9 @@ def key_sources(switch: Unknown) -> set[str]:
         if isinstance(value, COLLECTIONS):
             found |= {f"the key {value_symbol(key)}" for key in value}
         elif operation in ("toset", "merge", "concat", "setunion"):
-            pending += value.recipe[1:]
+            pending += value.recipe.inputs
         elif operation == "object":
-            pending.append(value.recipe[1])
+            pending.append(value.recipe.inputs[0])
         elif entries := entries_of_loop(value):
             found |= entries.keys()
         else:  # an edit of the values under its keys destroys nothing
@@ -21679,7 +21778,8 @@ def unknown_parts(value: Unknown) -> list[Unknown]:
     operation = operation_of(value)
     if operation in SEALED or operation.startswith("data."):
         return []
-    parts = [computed_part(part) if isinstance(part, partial) else part for part in value.recipe]
+    parts = [computed_part(part) if isinstance(part, partial) else part
+             for part in value.recipe.inputs]
     return [each for each in unknowns_in(parts) if operation_of(each) != "failing"]
 
 
@@ -21709,13 +21809,13 @@ def cells_taken(value: Value) -> dict[Path, bool]:
         seen.add(whole)
         pending += unknown_parts(whole)
         steps: Path = ()
-        while operation_of(whole) == "index" and isinstance(whole.recipe[2], str):
-            whole, step = whole.recipe[1:]
-            steps = (step, *steps)
+        while (index := inputs_as(IndexInputs, whole)) and isinstance(index.key, str):
+            whole = index.whole
+            steps = (index.key, *steps)
         # A type may fill in what a row leaves out.
-        is_row = steps and operation_of(whole) == "index" and not any(
-            getattr(kind, "defaults", None) for kind in whole.shapes)
-        for key, row in as_map(whole.recipe[1]).items() if is_row else ():
+        if not (steps and index) or any(getattr(kind, "defaults", None) for kind in whole.shapes):
+            continue
+        for key, row in as_map(index.whole).items():
             part, rest = written_part(wholly_unmarked(row), steps)
             found[(key, *steps)] = not rest or isinstance(part, Unknown)
     return found
@@ -21923,7 +22023,7 @@ def shows_secret(value: Value) -> bool:
                 operation_of(leaf.value) in ("", "outside", *SURELY_MARKED)):
             return True
         if operation in SURELY_MARKED:
-            pending += leaves_of(list(leaf.recipe[1:]))
+            pending += leaves_of(list(leaf.recipe.inputs))
         elif isinstance(leaf, Unknown) and (leaf.exists or operation == "new"):
             address, _, name = leaf.origin.name.rpartition(".")
             kind = read_address(address).kind
@@ -22247,14 +22347,10 @@ def is_for_callers(config: Config) -> bool:
 # of those values lead back to where they come from, and so does a change that sets off another.
 
 
-def outside_kind(value: Value) -> OutsideKind | None:
-    """Return from where outside a value comes, or None if it is made of others."""
-    return cast(OutsideKind, value.recipe[1]) if operation_of(value) == "outside" else None
-
-
 def values_tried(value: Unknown) -> tuple[Value, list[Value]]:
     """Return the input by which an operation chooses, and the values that it knows for that."""
-    operation, *inputs = map(unmarked, value.recipe)
+    operation = value.recipe.operation
+    inputs = [*map(unmarked, value.recipe.inputs)]
     if value.has_secret_parts:
         return None, []
     if operation in ("index", "lookup"):
@@ -22285,9 +22381,9 @@ class ValueRoots:
         roots = []
         pending = unknowns_in(values)
         for value in pending:  # the list grows in the loop
-            operation = operation_of(value)
-            if operation == "new" and read_address(value.recipe[1]).block in self.changing:
-                earlier.append(read_address(value.recipe[1]).block)
+            new = inputs_as(NewAttributeInputs, value)
+            if new and read_address(new.address).block in self.changing:
+                earlier.append(read_address(new.address).block)
             elif value not in self.seen and len(self.seen) < MOST_TRACED_VALUES:
                 self.seen.add(value)
                 parts = unknown_parts(value)
@@ -24127,8 +24223,8 @@ def conditions_for(value: Value, holds: bool) -> frozenset[Condition]:
 @cached_for_one_command
 def conditions_behind(value: Unknown, holds: bool) -> frozenset[Condition]:
     """Return the ``conditions_for`` an unknown value, by looking at how it is made."""
-    operation, *inputs = value.recipe
-    if operation == "?":
+    operation, inputs = value.recipe
+    if isinstance(inputs, ConditionInputs):
         test, if_true, if_false = inputs
         for result, other, chosen in ((if_true, if_false, False), (if_false, if_true, True)):
             if contradictory(conditions_for(result, holds)):  # so ``other`` is taken
@@ -24892,8 +24988,8 @@ def blocked_finding(node: str, switch: Term, value: Unknown) -> Located:
         advice = "Read the value without try(), which makes all of it unknown"
     elif argument == "for_each" and operation_of(value) != "?":
         advice = "Give the elements fixed keys, with a moved block for each that exists"
-        if operation_of(value) == "for" and any(
-                each.sample is BOOL for each in unknowns_in(value.recipe[1])):
+        loop = inputs_as(RoundsInputs, value)
+        if loop and any(each.sample is BOOL for each in unknowns_in(loop.collection)):
             advice = "Filter the elements by a boolean of their own"
     elif operation_of(value) == "length":
         advice = "Count something that is written in the files"
@@ -26115,7 +26211,8 @@ class UnitFile(Evaluator):
             return value.but(origin=origin) if isinstance(value, Unknown) else value
         # A name that we cannot resolve may stand for anything that the files of the unit say.
         written = [str(file.body) for file in (self, *self.unit.files, *included.values())]
-        return Unknown(None, origin, ("undeclared", part.text, self.unit.unread_paths, written))
+        return Unknown(None, origin,
+                       Recipe("undeclared", (part.text, self.unit.unread_paths, written)))
 
     def local(self, name: str) -> Value:
         """Return a local value."""
@@ -26156,7 +26253,7 @@ class UnitFile(Evaluator):
             return self.work.remembered(self, name, partial(section, name))
         names = sorted({*self.body, *(SECTIONS if "include" in self.body else ())} - {"include"})
         return LazyObject(os.path.relpath(self.path, self.unit.original), remembered,
-                          ("file", [partial(remembered, name) for name in names]))
+                          Recipe("file", ([partial(remembered, name) for name in names],)))
 
     def apply(self, name: str, values: list[Value]) -> Value:
         """Call a function. Few files need all of Terragrunt's, so the rows are made on demand."""
@@ -26481,7 +26578,7 @@ class Unit:
         origin = Origin(f"dependency.{label}.outputs", "only Terragrunt knows")
         unknown = [] if is_known(switches) else [switches, found["mock_outputs"]]
         outputs: Value = self.environment.supposition.outputs(
-            Unknown(None, origin, ("dependency", path, *unknown)), writer)
+            Unknown(None, origin, Recipe("dependency", (path, *unknown))), writer)
         # Mocks count for an apply if the real outputs are not asked for, or if they fill them up.
         fills_up = setting("mock_outputs_merge_with_state") or (
             setting("mock_outputs_merge_strategy_with_state") not in (None, "no_merge"))
@@ -26539,7 +26636,8 @@ class Unit:
             if may_be_directory(pattern):
                 self.readable.note(pattern.replace("//", "/"), Access.UNSEEN_MODULE)
         # A condition may choose between a remote source and a local one.
-        for each in source.recipe[2:] if operation_of(source) == "?" else [source]:
+        condition = inputs_as(ConditionInputs, source)
+        for each in condition.results if condition else [source]:
             if isinstance(each, str):
                 place = path_in(self.directory, each.replace("//", "/"))
                 self.readable.note(place, Access.MODULE)
@@ -26692,7 +26790,7 @@ class Unit:
         spot = spot_inside(Block("", "", file.body, Spot(name)), ("inputs",))
         block = Block(name, "file", as_map(file.body.get("inputs")), spot)
         value = self.inputs_in(file)
-        for table in value.recipe[1:] if operation_of(value) == "merge" else [value]:
+        for table in value.recipe.inputs if operation_of(value) == "merge" else [value]:
             if not isinstance(table, dict) and table is not None:
                 inputs.give_up(f"may be among the inputs in {name} that only Terragrunt knows",
                                table)
@@ -26765,9 +26863,9 @@ def generated_text(name: str, contents: Value) -> str | None:
         if isinstance(value, list):
             return [*map(with_symbols, value)]
         return comparable_text(value) if isinstance(value, Unknown) else value
-    if operation_of(contents) == "jsonencode" and isinstance(contents.recipe[1], dict):
+    if operation_of(contents) == "jsonencode" and isinstance(contents.recipe.inputs[0], dict):
         with suppress(NotComputed):
-            contents = encode_json(with_symbols(wholly_unmarked(contents.recipe[1])))
+            contents = encode_json(with_symbols(wholly_unmarked(contents.recipe.inputs[0])))
     # We never compute uuid(), so its result is made of its argument, which is the symbol.
     text = re.sub(SYMBOL, lambda symbol: f"${{uuid({int(symbol[0][2:-1], 16)})}}",
                   comparable_text(contents))
@@ -27664,10 +27762,11 @@ def states_read(module: ModuleInstance, block: Block, directory: str) -> Iterato
     """Yield the state that each instance of a data source reads."""
     instances = module.instances(block)
     rounds = [module.bound_in(block, key) for key in module.keys_of(block)]
-    if operation_of(instances) == "?" and "for_each" in block.body and all(
-            isinstance(each, COLLECTIONS) for each in instances.recipe[2:]):
+    condition = inputs_as(ConditionInputs, instances)
+    if condition and "for_each" in block.body and all(
+            isinstance(each, COLLECTIONS) for each in condition.results):
         rounds = [{"each": {"key": key if isinstance(key, str) else item, "value": item}}
-                  for each in instances.recipe[2:] for key, item in pairs_of(each)]
+                  for each in condition.results for key, item in pairs_of(each)]
     for bound in rounds:
         body = {name: value_or_unknown(name, partial(module.compute, tree_of(written), bound))
                 for name, written in block.body.items()}
@@ -30300,7 +30399,7 @@ def is_always_evaluated(module: ModuleInstance, block: Block) -> bool:
 def workspaces_with_files(module: ModuleInstance, path: Expression) -> set[str]:
     """Return the workspaces that have a file at a path such as "${terraform.workspace}.yaml"."""
     value = value_or_unknown("a path", partial(module.compute, path))
-    pieces = value.recipe[1:] if operation_of(value) == "template" else ()
+    pieces = value.recipe.inputs if operation_of(value) == "template" else ()
     unknowns = unknowns_in(list(pieces))
     if len(unknowns) != 1 or unknowns[0].origin != NO_WORKSPACE or not is_bare(unknowns[0]):
         return set()
@@ -33304,11 +33403,13 @@ def says_enough(pattern: str) -> bool:
 
 def object_named_by(value: Value) -> str:
     """Return the address of the object whose id or computed name a value is, or ""."""
-    if operation_of(value) == "id":
-        return cast(str, value.recipe[2])
-    is_attribute = outside_kind(value) is OutsideKind.OBJECT
-    address, _, attribute = (value.recipe[2] if is_attribute else "").rpartition(".")
-    return cast(str, address) if attribute == "name" else ""
+    if identifier := inputs_as(IdInputs, value):
+        return identifier.address
+    outside = inputs_as(OutsideInputs, value)
+    if not outside or outside.kind is not OutsideKind.OBJECT:
+        return ""
+    address, _, attribute = outside.name.rpartition(".")
+    return address if attribute == "name" else ""
 
 
 def may_name_any(name: Value) -> bool:
@@ -33407,17 +33508,19 @@ OUTPUT_READ = lazy_pattern(r"(dependency|data\.terraform_remote_state)\.[\w-]+")
 
 def values_of_read(side: Snapshot, reader: str, value: Value) -> list[Value]:
     """Return what the writers of an output give it, if a value is one. Else return the value."""
-    source = operation_of(value) == "index" and OUTPUT_READ.search(value.origin.name)
-    is_output = source and operation_of(value.recipe[1]) in (
-        "dependency", "merge", "data.terraform_remote_state")
+    index = inputs_as(IndexInputs, value)
+    source = index and OUTPUT_READ.search(value.origin.name)
+    if not (index and source) or operation_of(index.whole) not in (
+            "dependency", "merge", "data.terraform_remote_state"):
+        return [as_name(reader, value)]
     targets = [each for need, each in reads_between(side, reader)
-               if need.cause.argument.rpartition(".")[0] == source[0]] if source and is_output else []
+               if need.cause.argument.rpartition(".")[0] == source[0]]
     if not targets or any(each.doubt for each in targets):
         return [as_name(reader, value)]
     found = []
     for writer in sorted({path_in(side.top, name) for each in targets for name in each.found}):
         config = loaded_stack(side, writer, ANY_ENVIRONMENT)
-        block = config.blocks.get(f"output.{value.recipe[2]}")
+        block = config.blocks.get(f"output.{index.key}")
         given = unmarked(TracingInstance(config, config.inputs).value_of(block)) if block else value
         found.append(as_name(writer, given))
     return found or [value]
@@ -36517,7 +36620,7 @@ def as_far_as_known(value: Value) -> Value:
     operation = operation_of(value)
     if operation not in ("toset", "setunion") or not isinstance(value.sample, SetValue):
         return value
-    sets = [*map(as_far_as_known, value.recipe[1:])]
+    sets = [*map(as_far_as_known, value.recipe.inputs)]
     if not all(isinstance(each, list) for each in sets):
         return value
     items = [item for each in sets for item in each]
