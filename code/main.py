@@ -1274,53 +1274,68 @@ def mark_outside(text: str, start: int, mark: "re.Pattern[str]") -> "Optional[re
         position = closing_brace(text, inner.start()) if len(inner[0]) == 2 else inner.end()
 
 
-@cached_for_one_command  # ``template_parts`` and the tree both need them
-def template_pieces(text: str) -> list[tuple[str, str, int, int]]:
-    """Return each (literal text, the "${" or "%{" after it, where that code begins, where it ends).
+class TemplatePart(tuple[str, str]):
+    """A pair (kind, text) that also knows where it is. Code is what stands between its braces."""
 
-    The last piece has no code. The escapes $${ and %%{ become the plain texts ${ and %{.
+    start: int
+    end: int
+
+    def __new__(cls, kind: str, text: str, start: int = 0, end: int = 0) -> TemplatePart:
+        part = super().__new__(cls, (kind, text))
+        part.start = start
+        part.end = end
+        return part
+
+
+def template_parts(text: str) -> list[TemplatePart]:
+    """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
+
+    The escapes $${ and %%{ become the plain texts ${ and %{. An interpolation that trims white
+    space, such as ${~ x ~}, becomes ("trimming", "x").
     """
-    pieces = []
+    parts = []
     literal = ""
-    position = 0
-    while match := TEMPLATE_MARK.search(text, position):
-        literal += text[position:match.start()]
-        position = match.end()
-        if len(match[0]) > 2:
-            literal += match[0][1:]
-        else:
-            position = closing_brace(text, match.start())
-            pieces.append((literal, match[0], match.end(), position - 1))
-            literal = ""
-    return [*pieces, (literal + text[position:], "", len(text), len(text))]
+    literal_start = position = 0
+    while mark := TEMPLATE_MARK.search(text, position):
+        literal += text[position:mark.start()]
+        is_escaped = len(mark[0]) > len("${")
+        if is_escaped:
+            literal += mark[0][1:]
+            position = mark.end()
+            continue
+        if literal:
+            parts.append(TemplatePart("lit", literal, literal_start, mark.start()))
+        literal = ""
+        literal_start = position = closing_brace(text, mark.start())
+        code = text[mark.end():position - 1]
+        kind = "ref" if mark[0] == "${" else "directive"
+        if kind == "ref" and code != code.strip("~"):
+            kind = "trimming"
+        parts.append(TemplatePart(kind, code.strip("~").strip(), mark.end(), position - 1))
+    literal += text[position:]
+    if literal or not parts:
+        parts.append(TemplatePart("lit", literal, literal_start, len(text)))
+    return parts
+
+
+def trimmed_ends(text: str, literal: TemplatePart) -> tuple[bool, bool]:
+    """Return whether a ~ in the code beside a literal trims its start, and whether its end."""
+    return text.endswith("~}", 0, literal.start), text.startswith(("${~", "%{~"), literal.end)
 
 
 def trimmed_template(text: str) -> str:
     """Drop all white space beside each ~ of a quoted string, where it trims across line breaks."""
     found = ""
-    position = 0
-    for _, mark, start, end in template_pieces(text):
-        literal = text[position:start - len(mark)]
-        literal = literal.lstrip() if found.endswith("~}") else literal
-        found += literal.rstrip() if text.startswith("~", start) else literal
-        found += text[start - len(mark):end + 1]
-        position = end + 1
+    for part in template_parts(text):
+        kind, _ = part
+        if kind != "lit":
+            found += text[part.start - len("${"):part.end + len("}")]
+            continue
+        literal = text[part.start:part.end]
+        at_start, at_end = trimmed_ends(text, part)
+        literal = literal.lstrip() if at_start else literal
+        found += literal.rstrip() if at_end else literal
     return found
-
-
-def template_parts(text: str) -> list[tuple[str, str]]:
-    """Split a template into ("lit", text), ("ref", expression) and ("directive", "if x") pairs.
-
-    An interpolation that trims white space, such as ${~ x ~}, becomes ("trimming", "x").
-    """
-    parts = []
-    for literal, mark, start, end in template_pieces(text):
-        code = text[start:end]
-        kind = {"${": "ref", "%{": "directive", "": "lit"}[mark]
-        if kind == "ref" and "~" in (code[:1], code[-1:]):
-            kind = "trimming"
-        parts += [("lit", literal), (kind, code.strip("~").strip())]
-    return [part for part in parts if part != ("lit", "")] or [("lit", "")]
 
 
 class Reference(NamedTuple):
@@ -1660,32 +1675,36 @@ def loop_in(head: "re.Match[str]", makes: str) -> Loop:
 
 def template_items(text: str) -> Iterator[Expression]:
     """Yield the literals, interpolations and directives of a template, trimmed where ~ says so."""
-    trims = False
-    for literal, mark, start, end in template_pieces(text):
-        # HCL reads a heredoc or a file line by line, so ~ trims no more than one line.
-        lines = literal.splitlines(keepends=True) or [""]
-        if trims:
-            lines[0] = lines[0].lstrip()
-        if text.startswith("~", start):
-            start += 1
-            lines[-1] = lines[-1].rstrip()
-        trims = text.endswith("~", start, end)
-        end = end - 1 if trims else end
-        if literal:
+    for part in template_parts(text):
+        kind, content = part
+        if kind == "lit":
+            # HCL reads a heredoc or a file line by line, so ~ trims no more than one line.
+            lines = content.splitlines(keepends=True) or [""]
+            at_start, at_end = trimmed_ends(text, part)
+            if at_start:
+                lines[0] = lines[0].lstrip()
+            if at_end:
+                lines[-1] = lines[-1].rstrip()
             yield Expression("literal", "".join(lines))
-        if mark == "${":
+            continue
+        start = part.start + 1 if text.startswith("~", part.start) else part.start
+        end = part.end - 1 if text.endswith("~", start, part.end) else part.end
+        if kind == "directive":
+            yield directive_item(text, start, end)
+        else:
             yield Parser(text, start, end).whole()
-        elif mark:
-            word = text[start:end].strip()
-            head = FOR.match(text, start) or re.compile(r"\s*if\b").match(text, start)
-            if head:
-                loop = loop_in(head, "template") if head.groups() else None
-                yield Expression("opening", loop, (Parser(text, head.end(), end).whole(),))
-            elif word in ("else", "endif", "endfor"):
-                yield Expression("closing", word, start=start)
-            else:
-                raise SyntaxProblem(start, "Invalid template directive", 'Expected "if", "else",'
-                                    ' "endif", "for" or "endfor". Escape a literal "%{" as "%%{".')
+
+
+def directive_item(text: str, start: int, end: int) -> Expression:
+    """Return the "opening" or the "closing" for the code of a directive, such as "if x"."""
+    if head := FOR.match(text, start) or re.compile(r"\s*if\b").match(text, start):
+        loop = loop_in(head, "template") if head.groups() else None
+        return Expression("opening", loop, (Parser(text, head.end(), end).whole(),))
+    word = text[start:end].strip()
+    if word not in ("else", "endif", "endfor"):
+        raise SyntaxProblem(start, "Invalid template directive", 'Expected "if", "else",'
+                            ' "endif", "for" or "endfor". Escape a literal "%{" as "%%{".')
+    return Expression("closing", word, start=start)
 
 
 def template_until(items: Iterator[Expression], *ends: str) -> tuple[Expression, str]:
