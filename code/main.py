@@ -3582,6 +3582,27 @@ def collection_like(model: Value, items: Value) -> Value:
     return made
 
 
+DROPPED = Expression("dropped")  # in place of a value, this leaves it out
+
+
+def with_part(whole: Value, path: Path, part: Value) -> Value:
+    """Return a value with another part at a path, whose last step may be a new key."""
+    if not path:
+        return part
+    step, rest = path[0], path[1:]
+    copy = collection_like(whole, whole)
+    copy[step] = with_part(whole[step], rest, part) if rest else part
+    if copy[step] is DROPPED:
+        del copy[step]
+    return copy
+
+
+def shared_path(path: Path, *values: Value) -> Path:
+    """Return as much of a path as each of some values has."""
+    lacking = max(len(written_part(value, path)[1]) for value in values)
+    return path[:len(path) - lacking]
+
+
 def wholly_unmarked(value: Value) -> Value:
     """Return a value without the wrappers Sensitive and Null at any depth."""
     value = unmarked(value)
@@ -9302,15 +9323,29 @@ def provider_term(body: Term) -> Term | None:
     return None
 
 
+class Requirement(NamedTuple):
+    """An entry of required_providers. It is an object, or else only a constraint on the version."""
+
+    block: Block
+    path: Path
+    needs: Value
+
+
+@cached_for_one_command
+def provider_requirements(config: Config) -> dict[str, Requirement]:
+    """Return what a module requires of each provider. An override file comes last, and wins."""
+    return {name: Requirement(block, (*path, name), needs) for block in config.of_kind("terraform")
+            for _, entries, path in nested_blocks(block.body, "required_providers")
+            for name, needs in entries.items()}
+
+
 @cached_for_one_command  # cached because it is called for each resource
 def provider_sources(config: Config) -> dict[str, str]:
     """Return the source of each provider: {"github": "integrations/github"}."""
     found = {}
-    for settings in config.of_kind("terraform"):
-        for name, needs in settings_of(settings.body, "required_providers").items():
-            source = needs.get("source") if isinstance(needs, dict) else None
-            found[name] = str(source or f"hashicorp/{name}").lower().replace(
-                "registry.terraform.io/", "")
+    for name, required in provider_requirements(config).items():
+        source = as_map(required.needs).get("source") or f"hashicorp/{name}"
+        found[name] = str(source).lower().replace("registry.terraform.io/", "")
     return found
 
 
@@ -11302,22 +11337,6 @@ def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     return problems
 
 
-class Requirement(NamedTuple):
-    """An entry of required_providers. It is an object, or else only a constraint on the version."""
-
-    block: Block
-    path: Path
-    needs: Value
-
-
-@cached_for_one_command
-def provider_requirements(config: Config) -> dict[str, Requirement]:
-    """Return what a module requires of each provider. An override file comes last, and wins."""
-    return {name: Requirement(block, (*path, name), needs) for block in config.of_kind("terraform")
-            for _, entries, path in nested_blocks(block.body, "required_providers")
-            for name, needs in entries.items()}
-
-
 def source_of_provider(config: Config, name: str) -> str:
     """Return the source behind a name such as local.other, spelled as in ``Schema.source``."""
     name = name.partition(".")[0]
@@ -12971,21 +12990,17 @@ def with_prior(value: Value, prior: Value, path: Path) -> Value:
 
     In a map, this can add or remove a key. Other types change only if both values contain ``path``.
     """
-    if not path:
-        return prior
-    step = path[0]
-    if len(path) == 1 and isinstance(prior if value is None else value, Map):
-        items = {name: item for name, item in as_map(value).items() if name != step}
-        items.update((name, item) for name, item in as_map(prior).items() if name == step)
-        return collection_like(prior if value is None else value, items)
-    if not isinstance(value, COLLECTIONS):
+    shared = shared_path(path, value, prior)
+    own, _ = written_part(value, shared)
+    old, _ = written_part(prior, shared)
+    if shared == path:
+        return with_part(value, path, old)
+    model = old if own is None else own
+    if shared != path[:-1] or not isinstance(model, Map):
         return value
-    try:
-        kept = collection_like(value, value)
-        kept[step] = with_prior(value[step], prior[step], path[1:])
-    except (LookupError, TypeError):
-        return value
-    return kept
+    entries = collection_like(model, as_map(own))
+    entry = as_map(old).get(path[-1], DROPPED)
+    return with_part(value, shared, with_part(entries, path[-1:], entry))
 
 
 def only_adds_nulls(old: Value, new: Value) -> bool:
@@ -19216,18 +19231,13 @@ def is_ruled_out(facts: PlanFacts, edit: Edit) -> bool:
 
 def with_part_of(value: Value, other: Value, steps: Path) -> Value:
     """Return a value in which one part is as in another. If that lacks it, the part is left out."""
-    if not steps:
-        return other
-    step, *rest = steps
-    if isinstance(value, dict) and isinstance(other, dict) and isinstance(step, str):
-        if step not in other:
-            return {key: item for key, item in value.items() if key != step}
-        return {**value, step: with_part_of(value.get(step), other[step], tuple(rest))}
-    if isinstance(value, list) and isinstance(other, list) and isinstance(step, int):
-        if step < min(len(value), len(other)):
-            inner = with_part_of(value[step], other[step], tuple(rest))
-            return [*value[:step], inner, *value[step + 1:]]
-    return other
+    shared = shared_path(steps, value, other)
+    own, _ = written_part(value, shared)
+    taken, _ = written_part(other, shared)
+    if shared != steps and isinstance(own, dict) and isinstance(taken, dict):
+        key = steps[len(shared)]
+        return with_part(value, (*shared, key), taken.get(key, DROPPED))
+    return with_part(value, shared, taken)
 
 
 class TrialModule(ModuleInstance):
@@ -20010,7 +20020,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 # Other parts use only these names:
 #   the forecast:  Forecast, FORECAST_SOURCE, sets_only_tags
 #   what it reads: reads_of, note_mentions
-#   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in, DROPPED,
+#   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in,
 #                  hunks_between
 #   what is open:  blind_spots, other_majors, gets_values_from_outside, missing_releases,
 #                  unknown_losses, NotCompared, OpenKind, Remedy, possible_losses, feeding_calls,
@@ -20563,18 +20573,6 @@ def account_of_role(arn: Value) -> Value:
         if isinstance(piece, str) and ":role/" in piece:
             return joined_text([*pieces[:number], piece.partition(":role/")[0]])
     return arn
-
-
-def with_drift(value: Value, path: Path, drifted: Unknown) -> Value:
-    """Return a value in which the part at a path is what only the state has."""
-    if not path:
-        return drifted
-    step, *rest = path
-    if isinstance(value, dict):
-        return {**value, step: with_drift(value.get(step), tuple(rest), drifted)}
-    if type(value) is list and type(step) is int and step < len(value):
-        return [*value[:step], with_drift(value[step], tuple(rest), drifted), *value[step + 1:]]
-    return drifted
 
 
 def no_longer_ignored(old: Body, new: Body) -> list[Path]:
@@ -21480,7 +21478,10 @@ class Forecast:
         released = no_longer_ignored(former.block.body, body.block.body)
         for path in released:
             origin = Origin(f"{address}.{path[0]}", "only the state has")
-            was = with_drift(was, path, outside_value(OutsideKind.OBJECT, origin))
+            holder, lacking = written_part(was, path)
+            new_key = lacking[:1] if isinstance(holder, dict) else ()
+            was = with_part(was, shared_path(path, was) + new_key,
+                            outside_value(OutsideKind.OBJECT, origin))
         rules = ArgumentRules(kind, ignored, becomes, self.releases_of(kind), was)
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
                        key=lambda each: -each.weight) or list(newly_marked(former, body))
@@ -22129,7 +22130,6 @@ def depends_on_text(config: Config, node: str, pattern: str) -> bool:
     return any(re.search(pattern, str(block.body)) for block in blocks if block)
 
 
-DROPPED = Expression("dropped")  # in place of a value, this leaves it out
 
 
 def with_values(inputs: Inputs, values: Document) -> Inputs:
@@ -22986,15 +22986,15 @@ def edited_parts(part: Value, other: Value, path: Path,
         yield from altered_leaves(each, (*path, step))
 
 
-def with_part(whole: Value, path: Path, other: Value) -> Value:
-    """Return a body or a part of it, with another value at a path."""
+def with_written_part(whole: Value, path: Path, other: Value) -> Value:
+    """Return a body with another value at a path, which may lead into the tree of a template."""
     if not path:
         return other
     whole = parsed_part(whole)
     step = path[0]
     inner = whole.parts if isinstance(whole, Expression) else whole
     items = dict(inner) if isinstance(inner, dict) else dict(enumerate(inner))
-    items[step] = with_part(items[step], path[1:], other)
+    items[step] = with_written_part(items[step], path[1:], other)
     if items[step] is DROPPED:
         has_key = isinstance(whole, Expression) and whole.kind == "object"
         for each in (step - step % 2, step - step % 2 + 1) if has_key else (step,):
@@ -23011,7 +23011,7 @@ def with_part(whole: Value, path: Path, other: Value) -> Value:
 
 def block_with_part(block: Block, path: Path, other: Value) -> Block:
     """Return a block with another value at a path."""
-    return block._replace(body=with_part(block.body, path, other))
+    return block._replace(body=with_written_part(block.body, path, other))
 
 
 def is_in_each_object(block: Block, path: Path) -> bool:
