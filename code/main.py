@@ -6273,7 +6273,7 @@ def value_or_unknown(name: str, compute: Computation) -> Value:
         origin = Origin(name)
     except REFUSALS as error:
         raise Bug from error
-    return Unknown(None, origin, (operation, next(failure_numbers())))
+    return Unknown(None, origin, Recipe(operation, (next(failure_numbers()),)))
 
 
 class LoopResults:
@@ -7266,8 +7266,8 @@ class Inputs:
             self.give_up(reason, settings.text)
         for key, written in settings.body.items():
             earlier = self.variables[key].value if key in self.variables else None
-            self.variables[key] = Given(Unknown(None, Origin(f"var.{key}", reason),
-                                                ("chosen", key, earlier, repr(written))), "")
+            recipe = Recipe("chosen", (key, earlier, repr(written)))
+            self.variables[key] = Given(Unknown(None, Origin(f"var.{key}", reason), recipe), "")
 
     def add_file(self, name: str) -> None:
         """Add a file of variables. An error never quotes it, because it may hold secrets."""
@@ -7912,7 +7912,7 @@ class ModuleInstance(Evaluator):
             block = Block(part.target, "variable", {}, Spot(""))
         if not block:
             return Unknown(None, Origin(self.prefix + part.text, "is not declared"),
-                           ("undeclared", part.text))
+                           Recipe("undeclared", (part.text,)))
         return follow(self.value_of(block), part.steps, part.text)
 
     def at_hand(self, reference: Reference, bound: Bound) -> Value:
@@ -7985,8 +7985,9 @@ class ModuleInstance(Evaluator):
         elif name in self.inputs.variables:
             value = given_value(self.inputs.variables[name], block)
         elif self.inputs.others:
-            value = Unknown(None, self.inputs.others._replace(name=block.address), (
-                "input", name, self.inputs.hidden, self.inputs.overridden.get(name), default))
+            behind = name, self.inputs.hidden, self.inputs.overridden.get(name), default
+            value = Unknown(None, self.inputs.others._replace(name=block.address),
+                            Recipe("input", behind))
         if not is_set(block, "nullable", True) and value is not default:
             value = or_default(value, default)
         return self.work.converted(value, declared_type(str(block.body.get("type", "any"))))
@@ -9154,32 +9155,37 @@ def guess_edges_of_missing_modules(deps: Deps, causes: Causes) -> None:
 def config_graph(config: Config) -> tuple[Deps, Causes]:
     """Return the dependency graph of a configuration and its modules, and the cause of each edge.
 
-    Each block is a node, and each reference is an edge: ``needs_of`` lists the addresses that a
-    block refers to, and they are stored as ``deps[node]``. A module call needs everything inside
-    it. A module whose files are missing is a single node, so some of its edges are guesses.
+    Each block is a node, and each reference or entry of depends_on is an edge. A block in a module
+    has the calls before its name, as in "module.net.aws_vpc.a".
     """
-    deps = {}
+    deps: Deps = {}
     causes = Causes()
-    pending = [Scope("", config)]
-    while pending:
-        scope = pending.pop()
+    for scope in scopes_in(config):
         causes.scopes[scope.prefix] = scope
         for block in scope.config.blocks.values():
-            if block.kind == "check":
-                continue
-            node = scope.prefix + block.address
-            needed = needs_of(scope, block)
-            if inner := called_scope(scope, block):
-                pending.append(inner)
-                needed += [(inner.prefix + address, None)
-                           for address, held in inner.config.blocks.items()
-                           if held.kind not in ("provider", "check")]
-                for gate in inner.gates - scope.gates:
-                    deps[gate] = causes.edges(gate, call_settings(scope, block))
-            deps[node] = causes.edges(node, needed)
+            if block.kind != "check":  # nothing waits for a check
+                node = scope.prefix + block.address
+                deps[node] = causes.edges(node, needs_of(scope, block))
+    add_edges_of_calls(deps, causes)
     add_edges_of_imports(deps, causes)
     guess_edges_of_missing_modules(deps, causes)
     return deps, causes
+
+
+def add_edges_of_calls(deps: Deps, causes: Causes) -> None:
+    """Let each module call need all that is inside it, and give it a node for its gate.
+
+    All blocks of a module wait for the count, for_each and depends_on of its call. They need one
+    node, the gate, which has those edges once for all of them.
+    """
+    for scope in causes.scopes.values():
+        if not (scope.parent and scope.call):
+            continue
+        deps[scope.parent.prefix + scope.call.address].update(
+            scope.prefix + address for address, block in scope.config.blocks.items()
+            if block.kind not in ("provider", "check"))
+        for gate in scope.gates - scope.parent.gates:
+            deps[gate] = causes.edges(gate, call_settings(scope.parent, scope.call))
 
 
 # The questions about a change need the graph of each revision many times, and only read it.
@@ -13010,53 +13016,101 @@ def only_adds_nulls(old: Value, new: Value) -> bool:
     return bool({**dict.fromkeys(new or ()), **(old or {})} == new)
 
 
+class WhyReplaced(Enum):
+    """Why an object is replaced: the code in the JSON of a plan, and the words in its text."""
+
+    TRIGGERED = "replace_by_triggers", "something in replace_triggered_by changes"
+    TAINTED = "replace_because_tainted", "the object is tainted"
+    REQUESTED = "replace_by_request", "-replace names this object"
+    FORCED = "replace_because_cannot_update", "a change of {forced} forces replacement"
+
+    def __init__(self, code: str, words: str) -> None:
+        self.code = code
+        self.words = words
+
+
+class WantedObject:
+    """An object as its configuration wants it. It writes down what ``plan_resource`` decides.
+
+    ``arguments`` is what to compare with the state. An ignored part has its old value there.
+    """
+
+    def __init__(self, evaluator: Evaluator, resource: Resource, prior: Instance | None, cbd: bool,
+                 bound: Bound) -> None:
+        self.resource = resource
+        self.prior = prior
+        self.cbd = cbd
+        self.written, self.marks = evaluate_arguments(evaluator, resource, bound)
+        self.ignored = ignored_parts(resource, self.written, prior) if prior else []
+        self.arguments = without_ignored(self.written, self.ignored, prior) if prior else self.written
+        self.old_marks = hidden_paths(resource.type, prior.sensitive) if prior else ()
+
+    def created(self, triggered: bool) -> Change:
+        """Return the change that makes it. OpenTofu has a code for a trigger even here."""
+        return self.as_new_object("create", "", WhyReplaced.TRIGGERED.code if triggered else "", [])
+
+    def replaced(self, why: WhyReplaced, forced: list[str]) -> Change:
+        """Return the change that makes it anew, in the place of the old object."""
+        reason = why.words.format(forced=", ".join(forced))
+        return self.as_new_object("replace", reason, why.code, forced)
+
+    def as_new_object(self, verb: str, reason: str, code: str, forced: list[str]) -> Change:
+        """Return a change after which all computed attributes are unknown, and nothing is ignored."""
+        kind = self.resource.type
+        return Change(self.resource.address, kind, verb, reason,
+                      before=self.prior.attributes if self.prior else None,
+                      after=with_unknown_computed(kind, self.written),
+                      create_before_destroy=self.cbd, forced=forced, action_reason=code,
+                      before_sensitive=self.old_marks,
+                      after_sensitive=hidden_paths(kind, self.marks))
+
+    def updated(self, before: Attributes) -> Change:
+        """Return the change that gives the old object other arguments."""
+        after = with_unknown_computed(self.resource.type, self.arguments, before)
+        return self.left_alone(before)._replace(verb="update", after=after)
+
+    def left_alone(self, before: Attributes) -> Change:
+        """Return a "noop". If only a sensitive mark comes or goes, the state needs an "update"."""
+        kind = self.resource.type
+        marks = hidden_paths(kind, marks_after_update(self.ignored, self.marks, self.old_marks))
+        verb = "noop" if marks == self.old_marks else "update"
+        return Change(self.resource.address, kind, verb, "", before, dict(before), self.cbd, [],
+                      before_sensitive=self.old_marks, after_sensitive=marks)
+
+
+def forces_replacement(type_name: str, name: str, was: Value, becomes: Value) -> bool:
+    """Return whether a provider cannot make this change of an argument in place."""
+    is_idle = name == "keepers" and only_adds_nulls(was, becomes)
+    return name in SCHEMAS[type_name].force_new and not is_idle
+
+
 def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | None,
                   cbd: bool = False, requested: bool = False, triggered: bool = False,
                   bound: Bound = UNBOUND) -> Change:
     """Return the change that makes an object match its configuration.
 
-    An unknown argument may turn out different, so it counts as changed and can force replacement.
-    Pass ``requested`` if -replace names the object, ``triggered`` if replace_triggered_by fires.
-    ``bound`` has count.index and each.key, if the object is one of several instances.
+    ``prior`` is the object in the state, and ``cbd`` is its create_before_destroy. Pass
+    ``requested`` if -replace names it, and ``triggered`` if replace_triggered_by fires. ``bound``
+    has count.index and each.key, if the object is one of several instances.
     """
-    written, paths = evaluate_arguments(evaluator, resource, bound)
-    was_hidden = hidden_paths(resource.type, prior.sensitive) if prior else ()
-    ignored = ignored_parts(resource, written, prior) if prior else []
-    hidden = hidden_paths(resource.type, marks_after_update(ignored, paths, was_hidden))
-    args = without_ignored(written, ignored, prior) if prior else written
-    before = prior.attributes if prior else {}
-    changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
-    forced = [] if not prior or prior.tainted else [
-        name for name in changed if name in SCHEMAS[resource.type].force_new
-        and not (name == "keepers" and only_adds_nulls(before[name], args[name]))]
-    verb = "replace"
-    reason = ""
-    code = ""
+    wanted = WantedObject(evaluator, resource, prior, cbd, bound)
     if not prior:
-        verb = "create"
-        code = "replace_by_triggers" if triggered else ""
-    elif triggered:
-        reason = "something in replace_triggered_by changes"
-        code = "replace_by_triggers"
-    elif prior.tainted:
-        reason = "the object is tainted"
-        code = "replace_because_tainted"
-    elif requested:
-        reason = "-replace names this object"
-        code = "replace_by_request"
-    elif forced:
-        reason = f"a change of {', '.join(forced)} forces replacement"
-        code = "replace_because_cannot_update"
-    else:
-        verb = "update" if changed or hidden != was_hidden else "noop"
-    if verb in ("create", "replace"):  # ignore_changes does not apply to a new object
-        after = with_unknown_computed(resource.type, written)
-        hidden = hidden_paths(resource.type, paths)
-    else:
-        after = with_unknown_computed(resource.type, args, before) if changed else dict(before)
-    return Change(
-        resource.address, resource.type, verb, reason, prior and before, after, cbd, forced,
-        action_reason=code, after_sensitive=hidden, before_sensitive=was_hidden)
+        return wanted.created(triggered)
+    if prior.tainted:  # its last apply has failed halfway, so its arguments prove nothing
+        return wanted.replaced(WhyReplaced.TRIGGERED if triggered else WhyReplaced.TAINTED, [])
+    # An unknown value is the same as no other, because it may turn out different. That is how one
+    # replacement sets off the next.
+    before, args = prior.attributes, wanted.arguments
+    changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
+    forced = [name for name in changed
+              if forces_replacement(resource.type, name, before.get(name), args[name])]
+    if triggered:
+        return wanted.replaced(WhyReplaced.TRIGGERED, forced)
+    if requested:
+        return wanted.replaced(WhyReplaced.REQUESTED, forced)
+    if forced:
+        return wanted.replaced(WhyReplaced.FORCED, forced)
+    return wanted.updated(before) if changed else wanted.left_alone(before)
 
 
 # --- from blocks to objects -----------------------------------------------------------
@@ -13369,26 +13423,42 @@ Read = Callable[[str, str, Instance], Optional[Attributes]]
 
 def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd: str = "",
               files: PlanFiles | None = None) -> Plan:
-    """Return the plan for a configuration. If the plan has ``errors``, it is incomplete."""
+    """Return the plan for a configuration. If the plan has ``errors``, it is incomplete.
+
+    ``read`` asks a provider what has become of an object. ``files`` is given only when a saved plan
+    is made again before its apply, and has what that plan has read.
+    """
     plan = Plan(stack, state, options, cwd, files)
-    plan.deps, causes = config_graph(stack.config)
     evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
     is_new = files is None  # a saved plan has been validated, by the rules of its own release
+    # 1. The graph comes first, because a loop or a wrong name ends all.
+    plan.deps, causes = config_graph(stack.config)
     if is_new:
         plan.warnings += check_before_planning(plan, causes, evaluates)
+    # 2. Objects get their new addresses. One whose block is gone still needs a node, to be deleted.
     move_objects(plan, causes)
     add_deleted_blocks(plan.deps, [*plan.prior.objects, *plan.prior.deposed])
+    # 3. The edges tell what -target keeps, and who inherits create_before_destroy.
     plan.configured = resource_graph(plan.deps)
     plan.kept = kept_nodes(plan)
     plan.create_before_destroy = effective_cbd(stack, plan.configured, plan.kept)
+    # 4. The state catches up with the real objects, and then each block is compared with it.
     failed = refresh(plan, read) if options.refresh else set()
     if evaluates:
         plan_nodes(plan, failed, read)
     if plan.errors and is_new:  # if the configuration itself has errors, raise those instead
         refuse_invalid(stack.config, plan.deps, causes, is_planned=False)
     plan.errors += misplaced_moves(plan)
+    # 5. A destroy deletes all objects instead.
     if options.mode == "destroy":
         plan_destroy(plan)
+    finish_plan(plan)
+    return plan
+
+
+def finish_plan(plan: Plan) -> None:
+    """Add the warnings and the outputs that go, and put a plan in the order in which it is shown."""
+    config = plan.stack.config
     plan.warnings += plan_warnings(plan)
     listed = {change.address for change in plan.changes}  # this lacks what is read already
     plan.moves = {new: old for new, old in plan.moves.items() if new in listed or not is_data(new)}
@@ -13396,11 +13466,10 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
         plan.outputs += [
             OutputChange(name, "delete", output.value, None, output.sensitive)
             for name, output in plan.prior.outputs.items()
-            if options.mode == "destroy" or f"output.{name}" not in stack.blocks]
+            if plan.mode == "destroy" or f"output.{name}" not in plan.stack.blocks]
     plan.changes.sort(key=lambda change: (*sort_key(change.address), change.deposed))
     plan.outputs.sort(key=lambda change: change.name)
-    plan.errors = placed(plan.errors, stack.config.sources)
-    return plan
+    plan.errors = placed(plan.errors, config.sources)
 
 
 def check_before_planning(plan: Plan, causes: Causes, evaluates: bool) -> list[Diagnostic]:
