@@ -20188,6 +20188,8 @@ def how_lists_differ(was: list[Value], becomes: list[Value]) -> int:
 def how_results_differ(was: Value, becomes: Value) -> int | None:
     """Compare two unknown results of the same operation, or return None if that tells nothing."""
     operation = operation_of(was)
+    if not operation:
+        return None
     old, new = list(was.recipe.inputs), list(becomes.recipe.inputs)
     # 1. md5(a) and md5(b) differ just as a and b do.
     if operation in TELLING_APART or "faithful" in type_row(operation):
