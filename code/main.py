@@ -487,7 +487,7 @@ def shortest_paths(deps: Deps, starts: set[str], goals: set[str], most: int,
                    needed_by: Deps | None = None) -> list[list[str]]:
     """Return up to ``most`` paths from one of the starts to one of the goals, shortest first."""
     needed_by = needed_by or invert(deps)  # callers can pass this in to avoid recomputing it
-    tangled = {node for members in (tangles(deps) if most > 1 else ()) for node in members}
+    tangled = {node for members in tangles(deps) for node in members} if most > 1 else set()
     distance = dict.fromkeys(goals, 0)  # the number of edges from each node to the nearest goal
     found = list(goals)
     for node in found:  # breadth-first search: the list grows during the loop
@@ -895,10 +895,11 @@ def key_text(key: Any) -> str:
         meant[shown.setdefault(key, f"(sensitive key {len(shown) + 1})")] = key
         key = shown[key]
     text = escaped_for_template(key.translate(KEY_ESCAPES))
-    for sign in () if text.isprintable() else set(text):
-        if not sign.isprintable():
-            code = ord(sign)
-            text = text.replace(sign, f"\\u{code:04x}" if code < 65536 else f"\\U{code:08x}")
+    if not text.isprintable():
+        for sign in set(text):
+            if not sign.isprintable():
+                code = ord(sign)
+                text = text.replace(sign, f"\\u{code:04x}" if code < 65536 else f"\\U{code:08x}")
     return f'["{text}"]'
 
 
@@ -3794,8 +3795,9 @@ def places_of_revisions() -> set[str]:
 def short_symbol(parts: Sequence[str]) -> str:
     """Return a SYMBOL for some texts."""
     text = ascii(parts)
-    for place in sorted(places_of_revisions(), reverse=True) if "/" in text else ():
-        text = text.replace(ascii(place)[1:-1], "\0")  # abspath() and its kin have it
+    if "/" in text:
+        for place in sorted(places_of_revisions(), reverse=True):
+            text = text.replace(ascii(place)[1:-1], "\0")  # abspath() and its kin have it
     return "${" + digest(text.encode())[:16] + "}"
 
 
@@ -6394,8 +6396,10 @@ class Evaluator:
 
     def sensitive_paths(self, name: str, raw: Value) -> set[Path]:
         """Return the paths to the parts of an argument that refer to sensitive values."""
-        found = set()
-        for path, text, _ in templates_of((name,), raw) if self.marks else ():
+        found: set[Path] = set()
+        if not self.marks:
+            return found
+        for path, text, _ in templates_of((name,), raw):
             # If a key is computed, as in "${local.a}", mark the whole object as sensitive.
             cut = next((place for place, step in enumerate(path) if "{" in str(step)), None)
             for part in parse_template(text):
@@ -7582,7 +7586,9 @@ def line_of_aws_twin(name: str) -> str:
     provider, _, rest = name.partition("_")
     twins = [rest, *(start + rest[len(service) + 1:] for service, starts in AWS_SERVICES.items()
                      if rest.startswith(f"{service}_") for start in starts)]
-    for twin in twins if provider == "awscc" and is_one_type(name) else ():
+    if provider != "awscc" or not is_one_type(name):
+        return ""
+    for twin in twins:
         row = written_row(f"aws_{twin}")
         if row is not None and "guarded" not in row:
             labels = [" ".join([each, *row[each]]) for each in ("data", "drifts") if each in row]
@@ -8183,9 +8189,10 @@ class ModuleInstance(Evaluator):
         """Yield the references that delay a data source while what they name has changes."""
         holder: Block | None = block
         for module in self.outwards():
-            for use in module.config.uses.get(holder.address, ()) if holder else ():
-                if use.explicit or holder is block and use.reference.root == "resource":
-                    yield module, use
+            if holder:
+                for use in module.config.uses.get(holder.address, ()):
+                    if use.explicit or holder is block and use.reference.root == "resource":
+                        yield module, use
             holder = module.call
 
     def delay(self, block: Block, key: Value) -> Unknown:
@@ -8824,10 +8831,11 @@ class Loader:
     def downloaded(self, module: ModuleInstance, call: Block, key: str) -> str:
         """Return the directory into which init or -get has fetched this very release, or ""."""
         source, version = (module.known_argument(call, (name,)) for name in ("source", "version"))
-        for pattern in () if isinstance(source, str) else path_patterns(source):
-            if may_be_directory(pattern):
-                start = "" if pattern.startswith(WILDCARD) else module.config.directory
-                module.miss(os.path.join(start, pattern), Access.UNSEEN_MODULE)
+        if not isinstance(source, str):
+            for pattern in path_patterns(source):
+                if may_be_directory(pattern):
+                    start = "" if pattern.startswith(WILDCARD) else module.config.directory
+                    module.miss(os.path.join(start, pattern), Access.UNSEEN_MODULE)
         found = self.installed.get(installed_key(self.inputs, key, value_symbol([source, version])))
         if isinstance(source, str) and isinstance(version, (str, int, Decimal, type(None))):
             release = Release(source, "" if version is None else str(version))
@@ -11315,8 +11323,10 @@ def plannable(config: Config) -> Stack:
     scopes = scopes_in(config)
     problems = [problem for module in modules_of(scopes) for problem in module.problems]
     problems = problems or refusals([each for scope in scopes for each in outside(scope)])
+    if problems:
+        raise ConfigError(placed(problems, config.sources))
     stack = Stack(config, {}, {})
-    for scope in () if problems else scopes:
+    for scope in scopes:
         for address, block in scope.config.blocks.items():
             stack.blocks[scope.prefix + address] = block
             if block.kind in RESOURCES:
@@ -12373,7 +12383,9 @@ def provider_reference_flaws(written: Value, path: Path) -> Flaws:
 
 def repetition_flaws(block: Block) -> Flaws:
     """Yield a problem if a resource or a module call has enabled beside count or for_each."""
-    for _, settings, path in nested_blocks(block.body, "lifecycle") if block.is_repeated else ():
+    if not block.is_repeated:
+        return
+    for _, settings, path in nested_blocks(block.body, "lifecycle"):
         if "enabled" in settings:
             yield ((*path, "enabled"), f"{repetition_of(block)[0]} and enabled together",
                    "A block can have only one of the two.")
@@ -12510,10 +12522,12 @@ def is_plain_resource(block: Block) -> bool:
 def word_errors(config: Config) -> Iterator[Diagnostic]:
     """Yield what OpenTofu refuses to load in a module, beyond what ``check_names`` finds."""
     for block in [*config.blocks.values(), *config.others]:
-        for use in config.uses.get(block.address, ()) if block.kind != "import" else ():
-            if fault := reference_fault(config, use):
-                summary = "Unsupported attribute" if "not exist" in fault else "Invalid reference"
-                yield Diagnostic(summary, fault, use.spot, address=block.address)
+        if block.kind != "import":
+            for use in config.uses.get(block.address, ()):
+                if fault := reference_fault(config, use):
+                    is_missing = "not exist" in fault
+                    summary = "Unsupported attribute" if is_missing else "Invalid reference"
+                    yield Diagnostic(summary, fault, use.spot, address=block.address)
         if is_plain_resource(block):  # ``parse_resource`` has seen all that it has
             continue
         flaws = list(form_flaws(block, block.kind))
@@ -12584,9 +12598,10 @@ def block_remarks(scope: Scope, block: Block) -> Flaws:
     if block.kind == "variable" and "default" in block.body:
         yield from value_remarks(block, block, "default")
     child = config.modules.get(block.address)
-    for variable in child.of_kind("variable") if child else ():
-        if variable.name in block.body:
-            yield from value_remarks(variable, block, variable.name)
+    if child:
+        for variable in child.of_kind("variable"):
+            if variable.name in block.body:
+                yield from value_remarks(variable, block, variable.name)
 
 
 def word_warnings(scopes: Iterable[Scope]) -> Iterator[Diagnostic]:
@@ -12606,7 +12621,9 @@ def word_warnings(scopes: Iterable[Scope]) -> Iterator[Diagnostic]:
 
 def deprecated_outputs(config: Config) -> Iterator[Diagnostic]:
     """Yield a warning for each use of an output that its module has marked as deprecated."""
-    for use in itertools.chain(*config.uses.values()) if config.modules else ():
+    if not config.modules:
+        return
+    for use in itertools.chain(*config.uses.values()):
         child = config.modules.get(use.reference.target)
         output = child.blocks.get(f"output.{output_name(use.reference)}") if child else None
         if output and "deprecated" in output.body:
@@ -12773,7 +12790,9 @@ class ValidatingModule(EngineModule):
             self.settle(block)
         if block.kind == "output" and is_in_root:
             refuse_exposed_secret(block, self.value_of(block))
-        for kind in ("validation", *CONDITIONS) if block.kind not in ("local", "module") else ():
+        if block.kind in ("local", "module"):
+            return
+        for kind in ("validation", *CONDITIONS):
             for path in condition_paths(block, kind):
                 own = {"self": unknown_object(block.type)} if resource else UNBOUND
                 for name in ("condition", "error_message"):
@@ -13294,8 +13313,9 @@ class Slot(NamedTuple):
 
     def check(self, *kinds: str) -> None:
         """Raise an error if a precondition or a postcondition of the object is false."""
-        for kind in kinds if "lifecycle" in self.resource.block.body else ():
-            self.module.check_conditions(self.resource.block, kind, self.key)
+        if "lifecycle" in self.resource.block.body:
+            for kind in kinds:
+                self.module.check_conditions(self.resource.block, kind, self.key)
 
 
 class Plan:
@@ -13357,7 +13377,9 @@ class Plan:
     def modules_with(self, node: str) -> list[EngineModule]:
         """Return the instances of the module in which a block stands."""
         found = self.modules[""]
-        for call in module_paths(node) if node.startswith("module.") else ():
+        if not node.startswith("module."):
+            return found
+        for call in module_paths(node):
             if f"{call}." not in self.modules:
                 block = self.stack.blocks[call]
                 self.modules[f"{call}."] = [cast(EngineModule, module.child(block, key))
@@ -13559,7 +13581,9 @@ def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
 def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
     """Yield an error if an instance moves away but is still declared, or a move is left out."""
     moves = indexed_moves(plan.stack.config)
-    for address, slot in plan.slots.items() if moves else ():
+    if not moves:
+        return
+    for address, slot in plan.slots.items():
         new = moved_address(read_address(address), moves)
         if new != read_address(address):
             yield Diagnostic("Moved object still exists", f"A moved block says that {address} is"
@@ -13579,10 +13603,13 @@ def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
 
 def failed_checks(plan: Plan) -> list[Diagnostic]:
     """Return a warning for each assertion of a check block that does not hold."""
+    if plan.mode != "normal" or plan.partial or plan.errors:
+        return []
     found = []
-    is_whole = plan.mode == "normal" and not (plan.partial or plan.errors)
-    for node, block in plan.stack.blocks.items() if is_whole else ():
-        for module in plan.modules_with(node) if block.kind == "check" else ():
+    for node, block in plan.stack.blocks.items():
+        if block.kind != "check":
+            continue
+        for module in plan.modules_with(node):
             try:
                 module.check_conditions(block, "assert")
             except MinigraphError as error:
@@ -13639,6 +13666,18 @@ def is_singled_out(address: str, names: Sequence[str]) -> bool:
     return address in names or is_part(address, [*filter(MODULE_ADDRESS.fullmatch, names)])
 
 
+def blocked_moves(plan: Plan) -> Iterator[Diagnostic]:
+    """Yield a warning for each object that is destroyed because its new address is taken."""
+    moves = indexed_moves(plan.stack.config)
+    if not moves:
+        return
+    for change in plan.changes:
+        new = str(moved_address(read_address(change.address), moves))
+        if change.verb == "delete" and new != change.address:
+            yield Diagnostic(f"{change.address} cannot move", f"The place of {new} is taken,"
+                             " so the object keeps its old address and is destroyed.")
+
+
 def plan_warnings(plan: Plan) -> list[Diagnostic]:
     """Return warnings about options and moves, and about objects that minigraph does not plan.
 
@@ -13659,16 +13698,11 @@ def plan_warnings(plan: Plan) -> list[Diagnostic]:
     found += placed((each for slot in plan.slots.values()
                      if slot.resource.triggers or slot.resource.ignored
                      for each in misspelled_paths(slot)), config.sources)
-    moves = indexed_moves(config)
-    for change in plan.changes if moves else ():
-        new = str(moved_address(read_address(change.address), moves))
-        if change.verb == "delete" and new != change.address:
-            found.append(Diagnostic(f"{change.address} cannot move", f"The place of {new} is taken,"
-                                    " so the object keeps its old address and is destroyed."))
+    found += blocked_moves(plan)
     others = sorted(carried_address(entry) for entry in plan.prior.foreign
                     if entry["mode"] == "managed" and entry["instances"])
-    for address in others if plan.mode == "normal" else ():
-        if without_keys(address) in plan.stack.resources:
+    for address in others:
+        if plan.mode == "normal" and without_keys(address) in plan.stack.resources:
             raise ConfigError(f"minigraph cannot plan {address}", "In the state, each of its"
                               " instances has a provider of its own. Apply once with tofu first.")
     if others:
@@ -14069,8 +14103,9 @@ def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
     """Return the blocks that the state records as the dependencies of ``objects``."""
     stored = state_deps(state)
     onward: Deps = {}
-    for address, needs in stored.items() if state.direct else ():
-        onward.setdefault(without_keys(address), set()).update(needs)
+    if state.direct:
+        for address, needs in stored.items():
+            onward.setdefault(without_keys(address), set()).update(needs)
     first = {address: stored[address] for address in objects if address in stored}
     return Needs("recorded", first, onward)
 
@@ -14337,8 +14372,9 @@ def plan_steps(plan: Plan) -> StepGraph:
         steps = steps_of(plan.changed())
         deps = without_idle_values(plan.deps)
         has_keys = any("[" in step.address for step in steps)
-        for scope in scopes_in(plan.stack.config) if has_keys else ():
-            add_single_instances(deps, scope)
+        if has_keys:
+            for scope in scopes_in(plan.stack.config):
+                add_single_instances(deps, scope)
         sources = needs_in_plan(plan) if any(step.destroys for step in steps) else []
         plan.steps = ordered_steps(steps, deps, sources)
         plan.notes = plan.steps.notes
@@ -15469,11 +15505,12 @@ class Apply:
         if plan.mode == "destroy" and not plan.partial:
             state.outputs.clear()
         rest = plan.kept.difference(self.settled, self.graph.steps)
-        for node in topological_order(within(plan.deps, rest)) if plan.mode == "normal" else ():
-            try:
-                self.settle_locals(node)  # no step has needed it, but it may have an error
-            except MinigraphError as error:
-                self.errors += error.diagnostics
+        if plan.mode == "normal":
+            for node in topological_order(within(plan.deps, rest)):
+                try:
+                    self.settle_locals(node)  # no step has needed it, but it may have an error
+                except MinigraphError as error:
+                    self.errors += error.diagnostics
         for change in plan.outputs:
             if change.verb != "delete" and plan.mode == "normal":
                 try:
@@ -16520,8 +16557,9 @@ class PrintedBody:
                 return PrintedValue(was, becomes, text)
             # 2. "# (2 unchanged elements hidden)" leaves a gap, so no position is taken for sure.
             if not line.text or line.text.startswith("#"):
-                for side in (was, becomes) if "hidden)" in line.text else ():
-                    mark_gap(side, blocks)
+                if "hidden)" in line.text:
+                    for side in (was, becomes):
+                        mark_gap(side, blocks)
                 continue
             inner = (*path, line.name) if line.name or not path else path
             value = self.value(line, inner)
@@ -16844,7 +16882,9 @@ def real_loop_in(graph: StepGraph, plan: RealPlan, avoided: set[str], with_unsur
     Among the ``avoided`` steps, only a loop within one provider counts. And the JSON of a plan does
     not say in which direction the edges of a removed object go.
     """
-    for members in tangles(graph.deps) if plan.source.binds_real_tool else ():
+    if not plan.source.binds_real_tool:
+        return []
+    for members in tangles(graph.deps):
         changes = {name: graph.steps[name].change for name in members if name in graph.steps}
         unsure = {name for name, each in changes.items()
                   if (each.doubt or each.name in plan.unsure_flags) and not with_unsure
@@ -17118,7 +17158,9 @@ def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPl
     root = root_instance(config)
     changes = [with_hidden_name(each, root) for each in plan.changes]
     for names in instances_of(root).values():
-        for name in names if isinstance(names, list) else ():
+        if not isinstance(names, list):
+            continue
+        for name in names:
             if name not in listed and is_object_node(name):
                 known = plan.objects.get(name, Recorded()).attributes
                 changes.append(Planned(read_address(name), Action.NO_OP, before=known, after=known))
@@ -17385,10 +17427,11 @@ def order_lost(review: PlanReview) -> Iterator[Finding]:
     for change in real_destructions(review.plan):
         old = (change.previous or change.address).block
         users = []
-        for user in real_changes(review.plan, Action.DELETE) if old != change.block else ():
-            known = review.plan.objects.get(user.name, Recorded()).dependencies
-            if old in known and change.block not in known:
-                users.append(user.name)
+        if old != change.block:
+            for user in real_changes(review.plan, Action.DELETE):
+                known = review.plan.objects.get(user.name, Recorded()).dependencies
+                if old in known and change.block not in known:
+                    users.append(user.name)
         if users:
             yield Finding(
                 "order-lost", "warning", change.name, users[0],
@@ -17812,8 +17855,9 @@ def what_it_had(change: Planned, root: ModuleInstance,
     arguments = {name: value for name, value in change.before.items() if value != [LATER]}
     words = [*row.get("spared", ()), *row.get("guarded", ()), *row.get("blank", ())]
     # The state has no write-only argument, and it has what was typed in. So the files have to tell.
-    for word in row.get("blank", ()) if body else ():
-        arguments.pop(word, None)
+    if body:
+        for word in row.get("blank", ()):
+            arguments.pop(word, None)
     for name in {re.split("[.=]", word)[0] for word in words} - arguments.keys():
         is_added = isinstance(change.after.get(name), list) and name not in change.before
         if body and name in body.block.body and not is_added:  # a text leaves out what stays
@@ -19442,11 +19486,13 @@ class EditChoice:
         """Drop the suspects that git shows to be unedited. If no other is left, try the inputs."""
         unedited = {node for node, edit in self.edits.items() if is_ruled_out(self.way.facts, edit)}
         inputs = set()  # -var can set these, and the text of a plan does not say so
-        for node in unedited if self.way.facts.plan.source.has_other_inputs else ():
-            term = cast(Lead, self.edits[node].lead).term
-            if term.block.kind == "variable" and not term.module.parent:
-                inputs.add(node)
-                self.edits[node] = self.edits[node]._replace(what="may have been set from outside")
+        if self.way.facts.plan.source.has_other_inputs:
+            for node in unedited:
+                term = cast(Lead, self.edits[node].lead).term
+                if term.block.kind == "variable" and not term.module.parent:
+                    inputs.add(node)
+                    what = "may have been set from outside"
+                    self.edits[node] = self.edits[node]._replace(what=what)
         self.reached = {node: found - unedited or found & inputs
                         for node, found in self.reached.items()}
 
@@ -21656,7 +21702,9 @@ class Forecast:
         """Yield what each entry of replace_triggered_by does."""
         deps, _ = shared_graph(self.new.config)
         listed = settings_of(body.block.body, "lifecycle").get("replace_triggered_by")
-        for written in listed if isinstance(listed, list) else ():
+        if not isinstance(listed, list):
+            return
+        for written in listed:
             tree = address_tree(str(written))
             becomes = body.part(tree).value
             nodes = {without_keys(body.module.prefix) + each.target for each in references_in(tree)}
@@ -21912,17 +21960,26 @@ def cells_taken(value: Value) -> dict[Path, bool]:
     return found
 
 
-def why_plan_may_fail(forecast: Forecast, change: Planned) -> str:
-    """Return what may stop the plan at an object although no run shows an error, or ""."""
-    # 1. A row of a table loses a cell, and we cannot tell whether that row is chosen.
-    for each in change.differences if change.doubt else ():
+def why_row_may_fail(change: Planned) -> str:
+    """Return which row of a table has lost a cell that an argument takes from it, or ""."""
+    for each in change.differences:
         now = cells_taken(each.becomes)
         then = {} if all(now.values()) else cells_taken(each.was)
-        for key, *steps in (cell for cell, is_there in now.items() if then.get(cell) and not is_there):
+        lost = [cell for cell, is_there in now.items() if then.get(cell) and not is_there]
+        if lost:
+            key, *steps = lost[0]
             is_secret = holds_secret(each.becomes)
             row = "one of its rows" if is_secret else f"the row {shown_text(key, '')}"
             return (f"Its {each.path[0]} comes from a table, where {row} no longer has"
                     f" {'a key' if is_secret else '.'.join(steps)}. A plan that chooses it fails.")
+    return ""
+
+
+def why_plan_may_fail(forecast: Forecast, change: Planned) -> str:
+    """Return what may stop the plan at an object although no run shows an error, or ""."""
+    # 1. A row of a table loses a cell, and we cannot tell whether that row is chosen.
+    if change.doubt and (reason := why_row_may_fail(change)):
+        return reason
     # 2. The object is protected, or may be.
     if change.action.destroys:
         switch = lifecycle_value(term_of(forecast.new, change.address), "prevent_destroy")
@@ -22147,9 +22204,11 @@ def bare_secrets(root: ForecastInstance) -> Iterator[Block]:
 
 def lost_providers(forecast: Forecast) -> list[Diagnostic]:
     """Return an error for each provider block that goes together with objects which it has made."""
+    if not forecast.new.config.sources:
+        return []
     scopes = shared_graph(forecast.new.config)[1].scopes
     found = {}
-    for change in forecast.removals() if forecast.new.config.sources else ():
+    for change in forecast.removals():
         former = forecast.objects.get(change.previous or change.address)
         is_sure = change.action is Action.DELETE and not change.doubt and change.kind != "module"
         provider = provider_term(former) if former and is_sure else None
@@ -22486,8 +22545,9 @@ class ValueRoots:
                 if outside_kind(chooser) or operation_of(chooser) == "get_env":
                     self.tried.setdefault(chooser.origin.name, {}).update(
                         (convert(each, STRING), None) for each in tried if type(each) in TYPES)
-        for root in () if earlier else roots:
-            self.unknowns.setdefault(root.origin.name, root)
+        if not earlier:
+            for root in roots:
+                self.unknowns.setdefault(root.origin.name, root)
         return earlier
 
     @property
@@ -22570,11 +22630,12 @@ class DoubtRoots(ValueRoots):
     def likeliest_root(self) -> Unknown:
         """Return the root that best explains the doubt: one that only the old or new value has."""
         one_sided: set[str] = set()
-        for each in self.compared if len(self.telling) > 1 else ():
-            old, new = ValueRoots(), ValueRoots()
-            old.trace_values(each.was)
-            new.trace_values(each.becomes)
-            one_sided |= old.unknowns.keys() ^ new.unknowns.keys()
+        if len(self.telling) > 1:
+            for each in self.compared:
+                old, new = ValueRoots(), ValueRoots()
+                old.trace_values(each.was)
+                new.trace_values(each.becomes)
+                one_sided |= old.unknowns.keys() ^ new.unknowns.keys()
         return min(self.telling, key=lambda each: (each.origin.name not in one_sided,
                                                    outside_kind(each) in INPUT_KINDS))
 
@@ -22866,8 +22927,9 @@ def paths_of_data_source(module: TracingInstance, block: Block,
         # 1. One that is made for files reads whatever it is given as a path.
         if is_path and FILE_SOURCE.match(block.address):
             for leaf in leaves_of(module.traced(block, name)):
-                for pattern in path_patterns(leaf) if isinstance(leaf, (str, Unknown)) else ():
-                    yield pattern, Access.UNSEEN
+                if isinstance(leaf, (str, Unknown)):
+                    for pattern in path_patterns(leaf):
+                        yield pattern, Access.UNSEEN
         # 2. The data source "external" runs a command, which may read what lies around it.
         elif with_guesses and block.type == "data.external":
             around = [os.path.join(each, ".", WILDCARD) for each in ("", module.config.directory)]
@@ -22937,8 +22999,9 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
                 for name, access in paths_of_data_source(module, block, with_guesses):
                     own.update(files.reads_for(name, access))
         trace_functions(modules)
-        for module in modules if with_guesses else ():
-            trace_guesses(module)
+        if with_guesses:
+            for module in modules:
+                trace_guesses(module)
         is_cut_short = root.work.steps < 0
     except LimitReached:
         is_cut_short = True
@@ -23922,7 +23985,9 @@ def by_type(survey: Survey) -> Iterator[Missing]:
                    if not row.only_with or row.only_with in survey.found[node].arguments}
         objects = set(survey.of_type(row.shared))
         passed = set(survey.of_type(row.through))
-        for needed in survey.of_type(row.needed) if waiters else ():
+        if not waiters:
+            continue
+        for needed in survey.of_type(row.needed):
             if row.shared == SAME_MODULE:
                 scope = survey.found[needed].scope
                 users = {node for node in waiters if survey.found[node].scope is scope}
@@ -23986,11 +24051,12 @@ def lines_said(pending: list[tuple[str, Term]]) -> dict[str, None]:
                 lines[text if text.endswith(" = false") else f"{key} = {text}"] = None
         elif node.kind == "reference":
             lines[f"{name} = ${{{node.value.text}}}"] = None
-            for each in definitions_of(term) if node.value.root in ("var", "local") else ():
-                if not (each.steps and each.node.kind == "written"):
-                    each = each._replace(steps=()) if each.node.parts else each
-                    lines.update(as_map(each.module.work.remembered(
-                        each.identity, name, partial(lines_said, [(name, each)]))))
+            if node.value.root in ("var", "local"):
+                for each in definitions_of(term):
+                    if not (each.steps and each.node.kind == "written"):
+                        each = each._replace(steps=()) if each.node.parts else each
+                        lines.update(as_map(each.module.work.remembered(
+                            each.identity, name, partial(lines_said, [(name, each)]))))
         else:
             if node.kind == "template":
                 lines[f"{name} = {comparable_text(term.part(node).value)}"] = None
@@ -24039,7 +24105,9 @@ def by_name(survey: Survey) -> Iterator[Missing]:
         for argument, text, (end, name, whole) in names_used(found, known_ends):
             blocks = [each for each in named.get((end, name), {}).values()
                       if can_mean(found, end, survey.found[each[0][0]])]
-            for needed, attribute in blocks[0] if len(blocks) == 1 else ():
+            if len(blocks) != 1:
+                continue
+            for needed, attribute in blocks[0]:
                 other = survey.found[needed]
                 home = "".join(re.findall(r"@([\w-]+)\.iam", text)[:1]) or project_of(found)
                 if not (other.kind.startswith("google_") and differ(home, project_of(other))):
@@ -24124,7 +24192,9 @@ def by_own_log(survey: Survey) -> Iterator[Missing]:
     """Yield resources that must wait for their log group, because AWS would auto-create it."""
     groups = {survey.found[node].text("name"): node
               for node in survey.of_type("aws_cloudwatch_log_group")}
-    for waiter in survey.marked("logs") if groups else ():
+    if not groups:
+        return
+    for waiter in survey.marked("logs"):
         found = survey.found[waiter]
         argument, _, pattern = type_row(found.kind)["logs"][0].partition("=")
         name = found.text(argument)
@@ -24137,7 +24207,9 @@ def by_file(survey: Survey) -> Iterator[Missing]:
     """Yield the resources whose provisioner or source uses a file written by the same stack."""
     files = {node: survey.found[node].text(*type_row(survey.found[node].kind)["file"])
              for node in survey.marked("file")}
-    for waiter in survey.uses.keys() - files.keys() if files else ():
+    if not files:
+        return
+    for waiter in survey.uses.keys() - files.keys():
         found = survey.found[waiter]
         commands = [comparable_text(found.value(text)) for argument, text in texts_in(
             found.block.body.get("provisioner")) if argument in ("command", "interpreter")]
@@ -24170,7 +24242,9 @@ def apis_switched_on(survey: Survey) -> dict[str, set[str]]:
             found.setdefault(api, set()).add(node)
     # If a data source uses an API without waiting for it, the API must already be enabled.
     for kind, nodes in survey.types.items():
-        for api in list(found) if kind.startswith("data.google_") else ():
+        if not kind.startswith("data.google_"):
+            continue
+        for api in list(found):
             if needs_api(kind[len("data.google_"):], api) and any(
                     found[api].isdisjoint(reachable(survey.deps, node)) for node in nodes):
                 del found[api]
@@ -24182,7 +24256,9 @@ def by_api(survey: Survey) -> Iterator[Missing]:
     services = apis_switched_on(survey)
     pauses = {need: sleep for sleep in survey.of_type("time_sleep")
               for need in survey.deps[sleep]}
-    for waiter in survey.of_type(r"google_(?!project_service)\w+") if services else ():
+    if not services:
+        return
+    for waiter in survey.of_type(r"google_(?!project_service)\w+"):
         found = survey.found[waiter]
         members = everything_said(found, "member", "members")
         # Find Google service agents, such as service-1@gcp-sa-pubsub.iam.gserviceaccount.com.
@@ -24215,7 +24291,9 @@ def by_kind(survey: Survey) -> Iterator[Missing]:
 def by_cluster(survey: Survey) -> Iterator[Missing]:
     """Yield each Helm release with the nodes of the cluster that its provider works in."""
     pools = survey.of_type("aws_eks_node_group|google_container_node_pool")
-    for waiter in survey.of_type("helm_release") if pools else ():
+    if not pools:
+        return
+    for waiter in survey.of_type("helm_release"):
         scope, block, _ = found = survey.found[waiter]
         clusters = reachable(survey.deps, provider_node(scope, block)) & {*survey.marked("cluster")}
         own = {pool for pool in pools if survey.uses[pool] & clusters}
@@ -25552,7 +25630,9 @@ def ignored_lines(config: Config) -> dict[tuple[str, int], IgnoreComment]:
                 found[file, number] = found[file, number + 1] = IgnoreComment(
                     file, number, " ".join(line[match.end():].split()),
                     above=above if is_alone else ())
-    for scope in scopes_in(config) if files else ():
+    if not files:
+        return found
+    for scope in scopes_in(config):
         for block in [*scope.config.others, *scope.config.blocks.values()]:
             place = file_and_line(block.spot, config)
             if place[0] in files and IGNORE_MARK in (text := str(block.body.get("//", ""))):
@@ -26063,7 +26143,9 @@ class StackFindings:
         for environment, way in self.ways.items():
             facts = way.facts
             intended = intended_removals(facts.root.config)
-            for change in facts.plan.changes if intended else ():
+            if not intended:
+                continue
+            for change in facts.plan.changes:
                 is_removed = change.action is Action.DELETE and is_part(change.block, intended)
                 if is_removed and not (change.is_data or change.deposed) and (
                         facts.losses.is_holder(change.address)):
@@ -26722,9 +26804,10 @@ class Unit:
         source = unmarked(self.setting("terraform", "source"))
         if source is None:
             return os.path.dirname(self.own.path) if self.is_here else ""
-        for pattern in () if isinstance(source, str) else path_patterns(source):
-            if may_be_directory(pattern):
-                self.readable.note(pattern.replace("//", "/"), Access.UNSEEN_MODULE)
+        if not isinstance(source, str):
+            for pattern in path_patterns(source):
+                if may_be_directory(pattern):
+                    self.readable.note(pattern.replace("//", "/"), Access.UNSEEN_MODULE)
         # A condition may choose between a remote source and a local one.
         condition = inputs_as(ConditionInputs, source)
         for each in condition.results if condition else [source]:
@@ -26856,7 +26939,9 @@ class Unit:
 
     def with_deep_parents(self, file: UnitFile, key: str, value: Value) -> Value:
         """Return an input of a file, merged with those of the deep includes beneath that file."""
-        for parent in self.files[self.files.index(file) + 1:] if self.deep else ():
+        if not self.deep:
+            return value
+        for parent in self.files[self.files.index(file) + 1:]:
             if parent in self.deep:
                 table = self.inputs_in(parent)
                 under = follow(table, [key]) if type(table) is Unknown else as_map(table).get(key)
@@ -27109,10 +27194,11 @@ def commit_of(directory: str, revision: str) -> str:
     name, other = range_ends(revision)
     dots = "..." in revision
     commit = ""
-    for each in () if name.startswith("-") else (name, f"origin/{name}"):  # CI has no local main
-        with suppress(MinigraphError):
-            commit = git(directory, "rev-parse", "--verify", f"{each}^{{commit}}")
-            break
+    if not name.startswith("-"):
+        for each in (name, f"origin/{name}"):  # CI has no local main
+            with suppress(MinigraphError):
+                commit = git(directory, "rev-parse", "--verify", f"{each}^{{commit}}")
+                break
     if commit and dots:
         end = commit_of(directory, other or "HEAD")
         with suppress(MinigraphError):
@@ -28655,9 +28741,11 @@ class Wiring:
         unit = self.tree.unit_in(stack)
         takes_files = backend_block(self.tree.config_of(stack)) and not (
             unit and unit.setting("remote_state", "backend"))
+        if not takes_files:
+            return {"": own}
         endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
         found = {}
-        for name in variable_files(self.tree.disk, stack, endings) if takes_files else ():
+        for name in variable_files(self.tree.disk, stack, endings):
             # That a file is for the backend is a guess from its name, or from a gap in the block.
             # It counts only if it sets a part of the state's name.
             has_gap = WILDCARD in (*own.place, own.name) and own.kind in BACKENDS
@@ -28811,7 +28899,9 @@ def stack_order(below: Snapshot) -> StackOrder:
     # A unit takes along only those that it names itself, also if another unit needs them.
     for unit in filter(None, map(below.units.get, below.stacks)):
         switches = [unit.exclusion("if"), unit.exclusion("exclude_dependencies")]
-        for name in deps[below.name(unit.directory)] & excluded.keys() if all(switches) else ():
+        if not all(switches):
+            continue
+        for name in deps[below.name(unit.directory)] & excluded.keys():
             if excluded[name] is not True:
                 excluded[name] = next(iter(unknowns_in(switches)), True)
     return StackOrder(deps, causes, below.files, {
@@ -29557,8 +29647,9 @@ class Binder:
         """Map each variable of a stack to whether it lacks a default."""
         found = {"": False}
         for side, place in ((self.old, former), (self.new, stack)):
-            for block in side.config_of(place).of_kind("variable") if side.has_files(place) else ():
-                found[block.name] = found.get(block.name) or "default" not in block.body
+            if side.has_files(place):
+                for block in side.config_of(place).of_kind("variable"):
+                    found[block.name] = found.get(block.name) or "default" not in block.body
         return found
 
     def declared_in(self, keys: AbstractSet[str], stack: str) -> set[str]:
@@ -29725,8 +29816,9 @@ class Binder:
         """Return a file that is not one of a stack's own, as that stack sees it."""
         loose = self.loose(path)
         name = rest = os.path.relpath(path, stack)
-        for each in sorted(loose.named) if loose else ():
-            rest = re.sub(rf"(?<![^\W_]){re.escape(each)}(?![^\W_])", "", rest)
+        if loose:
+            for each in sorted(loose.named):
+                rest = re.sub(rf"(?<![^\W_]){re.escape(each)}(?![^\W_])", "", rest)
         closeness = NAMED_FILE if loose and loose.is_named else SHARED_FILE
         variables = self.keys_in(path) & self.declared(stack, former).keys()
         return VariableFile(name, closeness, frozenset(variables), path_words(rest))
@@ -29750,7 +29842,9 @@ class Binder:
                 found.append(VariableFile(name, OWN_FILE, frozenset(keys & declared),
                                           path_words(name)))
         own_words = {word for file in found for word in file.words}
-        for path in () if is_unit else self.offered.get(stack, ()):
+        if is_unit:
+            return found
+        for path in self.offered.get(stack, ()):
             is_in_library = LIBRARY.search(path[len(self.scope_of(path)):])
             if is_inside(path, stack) or is_in_library or not is_variable_file(path):
                 continue
@@ -29790,20 +29884,21 @@ class Binder:
         is_marked = has_marker(close)
         has_own_source = set_closely & required or is_marked
         paths = []
-        for path in () if self.new.unit_in(stack) else self.offered.get(stack, ()):
-            loose = self.loose(path)
-            # 1. A file in the stack is a sign, unless it is plainly for a stack further down.
-            if is_inside(path, stack):
-                is_sign = not (loose and loose.named) or (
-                    self.fit(path, [stack]) == len(self.keys_in(path)))
-            # 2. So is a loose one, unless the stack has files of its own for what it requires.
-            #    Then it has to lie beside them, or change a variable that they leave alone.
-            else:
-                is_beside = os.path.dirname(os.path.relpath(path, stack)) in folders
-                changes = self.changed_keys(path) if path in self.changed else set()
-                adds_change = self.declared_in(changes - set_closely - {""}, stack)
-                is_sign = not has_own_source or not is_marked and bool(is_beside or adds_change)
-            paths += [path] if is_sign else []
+        if not self.new.unit_in(stack):
+            for path in self.offered.get(stack, ()):
+                loose = self.loose(path)
+                # 1. A file in the stack is a sign, unless it is plainly for a stack further down.
+                if is_inside(path, stack):
+                    is_sign = not (loose and loose.named) or (
+                        self.fit(path, [stack]) == len(self.keys_in(path)))
+                # 2. So is a loose one, unless the stack has files of its own for what it requires.
+                #    Then it has to lie beside them, or change a variable that they leave alone.
+                else:
+                    is_beside = os.path.dirname(os.path.relpath(path, stack)) in folders
+                    changes = self.changed_keys(path) if path in self.changed else set()
+                    adds_change = self.declared_in(changes - set_closely - {""}, stack)
+                    is_sign = not has_own_source or not is_marked and bool(is_beside or adds_change)
+                paths += [path] if is_sign else []
         # 3. Any other changed file is one, if nothing else gives the stack a value that it needs.
         paths += [path for name in sorted(required - variables_of(files))
                   for path in self.changed_by_variable.get(name, ())
@@ -30215,20 +30310,21 @@ class StackEnvironments:
         needed = self.binder.required(self.stack, self.former) & variables_of(
             file for each in self.bindings for file in each.files)
         found = {each.name: each for each in pairs}
-        for binding in self.bindings if self.former else ():
-            name = binding.name
-            if name not in found or found[name].old:
-                continue
-            givers = [each for each in found.values()
-                      if each.old and each.new and self.has_given_keys(each, name)]
-            # If it cannot be run alone, it is surely a layer. Otherwise that is only possible.
-            is_layer = bool(givers) and not needed <= variables_of(binding.files)
-            for each in givers:
-                layered = each.latest._replace(var_files=(name, *each.latest.var_files))
-                found[each.name] = each._replace(new=layered) if is_layer else (
-                    each.at_most(Sureness.GUESSED))
-            if is_layer:
-                del found[name]
+        if self.former:
+            for binding in self.bindings:
+                name = binding.name
+                if name not in found or found[name].old:
+                    continue
+                givers = [each for each in found.values()
+                          if each.old and each.new and self.has_given_keys(each, name)]
+                # If it cannot be run alone, it is surely a layer. Otherwise that is only possible.
+                is_layer = bool(givers) and not needed <= variables_of(binding.files)
+                for each in givers:
+                    layered = each.latest._replace(var_files=(name, *each.latest.var_files))
+                    found[each.name] = each._replace(new=layered) if is_layer else (
+                        each.at_most(Sureness.GUESSED))
+                if is_layer:
+                    del found[name]
         return list(found.values())
 
     @cached_property
@@ -30288,8 +30384,10 @@ class StackEnvironments:
         for files in [*(each.files for each in others), *combined_bindings(others)]:
             is_enough = needed <= variables_of(files)
             choices += [files] if is_enough else [each.files + files for each in self.bindings]
+        if not self.former:
+            return
         for names in dict.fromkeys(tuple(dict.fromkeys(file.name for file in files))
-                                   for files in choices) if self.former else ():
+                                   for files in choices):
             whole = Environment(" + ".join(names), names)
             old, new = self.in_old(whole), self.in_new(whole)
             if NO_FILE not in (*old.var_files, *new.var_files) or not self.pairs:
@@ -30474,7 +30572,9 @@ def plain_lookups(body: Body) -> Iterator[tuple[Expression, Expression, bool]]:
     """Yield the ``lookups_in`` a body whose keys need no object and no loop variable."""
     for _, text in texts_in(body):
         has_lookup = "[" in text or "lookup" in text
-        for table, key, is_strict in lookups_in(tree_of(text)) if has_lookup else ():
+        if not has_lookup:
+            continue
+        for table, key, is_strict in lookups_in(tree_of(text)):
             if all(each.root in ("terraform", "tofu", "local", "var") or each.whole[0] == "include"
                    for each in references_in(key) if each.root != "function"):
                 yield table, key, is_strict
@@ -30777,8 +30877,10 @@ class StackPairing:
         for former, words in gone.items():
             for word in words:
                 having.setdefault(word, {})[former] = None
-        found = {}
-        for stack in filterfalse(self.in_place, sorted(self.new.layout.stacks)) if gone else ():
+        found: dict[str, str] = {}
+        if not gone:
+            return found
+        for stack in filterfalse(self.in_place, sorted(self.new.layout.stacks)):
             own = self.words_of(self.new, stack)
             rarest = sorted((len(having[word]), word) for word in own if having.get(word))
             rivals = islice((each for _, word in rarest for each in having[word]), MOST_LIKENESSES)
@@ -30923,8 +31025,8 @@ class RunListing:
         self.revisions = revisions
         self.binder = Binder(revisions)
         self.pairing = StackPairing(revisions, self.binder)
-        self.runs = [run for pair in (self.pairing.pairs if revisions.changed else ())
-                     for run in self.runs_of(pair)]
+        pairs = self.pairing.pairs if revisions.changed else []
+        self.runs = [run for pair in pairs for run in self.runs_of(pair)]
 
     @cached_for_one_command
     def environments(self, pair: StackPair) -> StackEnvironments:
@@ -31172,8 +31274,9 @@ class Observer:
         chosen = {file for runs in by_stack.values() for file in self.chosen_by_values(runs, found)}
         for runs in by_stack.values():
             more = list(self.with_other_values(runs, chosen))
-            for run in runs if more else ():
-                found[run] = surest_first(found[run] + more)
+            if more:
+                for run in runs:
+                    found[run] = surest_first(found[run] + more)
         return {run: touches for run, touches in found.items() if touches or run.has_other_sides}
 
     @cached_property
@@ -31341,7 +31444,9 @@ def strict_reads(root: Config, unit: Unit | None, known: AbstractSet[str]) -> li
         blocks = [each for each in config.blocks.values()
                   if sources and config.body_text(each) not in known]
         local_values = {each.address: each.body[each.name] for each in config.of_kind("local")}
-        for source in sources if blocks else ():
+        if not blocks:
+            continue
+        for source in sources:
             uses = BlockUses(source, local_values)
             found += [OutputRead(source, output_on(path), block.spot, config is root and not (
                 repetition_of(block) or "dynamic" in block.body))
@@ -31794,11 +31899,12 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     # 6. An error is the change's own if the run is sure to be made as we have compared it.
     is_as_compared = run.sureness is Sureness.KNOWN and not (other_tool or untold)
     errors = errors_of_run(loader, run, forecast, touches) if is_as_compared else []
-    for error, is_sure in lacking_outputs(run, *sides) if run.new and not run.is_possible else ():
-        if is_sure and is_as_compared:
-            errors += placed([error], sides.new.sources)
-        else:
-            parts.append(NotCompared(OpenKind.INVALID, error.address, error.detail))
+    if run.new and not run.is_possible:
+        for error, is_sure in lacking_outputs(run, *sides):
+            if is_sure and is_as_compared:
+                errors += placed([error], sides.new.sources)
+            else:
+                parts.append(NotCompared(OpenKind.INVALID, error.address, error.detail))
     if errors:  # what follows from a value that fails is no doubt of its own
         plan = plan._replace(changes=[each for each in plan.changes if not each.doubt])
         parts = [each._replace(fix=MEND_FIRST) if each.fix is Remedy.PLAN else each
@@ -31871,7 +31977,9 @@ def unreadable_inputs(sides: Sides, touches: Sequence[Touch]) -> Iterator[NotCom
                           f" read: {problem.detail}")
     lock = lock_file_of(new)
     changed = [each.file for each in touches if each.access.is_seen]
-    for path in changed if lock.problem and lock.text else ():
+    if not (lock.problem and lock.text):
+        return
+    for path in changed:
         if path.endswith(LOCK_FILE):
             yield NotCompared(OpenKind.UNREADABLE, LOCK_FILE, "It cannot be read, so init will"
                               " fail.", MEND_FIRST, files=(path,),
@@ -32000,7 +32108,9 @@ def unknown_settings(loader: SideLoader, run: Run) -> Iterator[NotCompared]:
                           " known.", wanted=inputs_behind([now, new and new.unread_paths]))
     # 4. So may a block of Terragrunt that we do not know.
     for side, unit in ((loader.revisions.old, old), (loader.revisions.new, new)):
-        for name, file, _ in unit.strange_parts() if unit else ():
+        if not unit:
+            continue
+        for name, file, _ in unit.strange_parts():
             yield NotCompared(OpenKind.OTHER_TOOL, "", f'minigraph does not know what "{name}" in'
                               f" {side.name(file.path)} does.")
 
@@ -32510,8 +32620,10 @@ def runs_for_each_key(loader: SideLoader, runs: Mapping[Run, list[Touch]],
             found[run] = touches
     # 2. Any other name that has a default may be set too.
     others = defaults.keys() - {name}
-    for key in keys if others else ():
-        found[loader.run_in(with_variable(with_any_values_of(others), name, key, tables[name]))] = []
+    if others:
+        for key in keys:
+            environment = with_variable(with_any_values_of(others), name, key, tables[name])
+            found[loader.run_in(environment)] = []
     # 3. If each table has a fallback, the name may have a value that none of them has.
     if not any(each.required for each in tables[name]):
         side = ANY_ENVIRONMENT._replace(other_than=(name, frozenset(keys)))
@@ -33093,7 +33205,9 @@ class UnmetEdits:
         found: dict[str, set[str]] = {}
         for number, (key, edits) in enumerate(self.ledger.edits_of(self.outcome).items()):
             is_probed = number < MOST_PROBED_EDITS
-            for edit in edits if news and key not in self.ledger.met else ():
+            if not news or key in self.ledger.met:
+                continue
+            for edit in edits:
                 own = self.explained_by(edit, news, is_probed)
                 if own and not (is_probed and self.ledger.is_met(key, self.outcome)):
                     found.setdefault(edit.place, set()).update(own)
@@ -33181,9 +33295,10 @@ def other_ways_to_run(stack: ComparedStack, ledger: EditLedger,
         yield outcome, ways_by_defaults(stack, outcome, forecast)
     # Whatever else keeps an edit from showing, another value of some variable may end it.
     is_settled = stack.pair.is_possible or stack.listed.then or stack.listed.is_chosen
-    for outcome, _ in () if is_settled else runs:
-        if not outcome.errors and any(each is outcome for each in stack.telling_outcomes):
-            yield outcome, ways_to_meet_edits(stack.loader, outcome, ledger, shown)
+    if not is_settled:
+        for outcome, _ in runs:
+            if not outcome.errors and any(each is outcome for each in stack.telling_outcomes):
+                yield outcome, ways_to_meet_edits(stack.loader, outcome, ledger, shown)
 
 
 def part_of_trial(way: OtherWay, forecast: Forecast, block: str, fate: str) -> NotCompared:
@@ -33225,7 +33340,9 @@ def news_of_trial(way: OtherWay, trial: Outcome, shown: set[FateOfBlock]) -> Ite
                              "may stop the plan" if fails else news[block].value)
         yield part._replace(stakes=(stake,) if stake else (),
                             wanted=part.wanted or wanted.get(block, ()))
-    for error in errors_of_forecast(trial.forecast) if way.wanted else ():
+    if not way.wanted:
+        return
+    for error in errors_of_forecast(trial.forecast):
         if (error.address, TrialFate.FAILED) not in shown:
             shown.add((error.address, TrialFate.FAILED))
             part = part_of_trial(way, trial.forecast, error.address, TrialFate.FAILED.value)
@@ -33344,8 +33461,9 @@ def readers_of(new: Snapshot, stacks: Mapping[str, str],
     """Map the name of each of some stacks to those that may read its state, with their blocks."""
     found: dict[str, dict[str, set[str]]] = {}
     for reader in readers:
-        for name in stacks.keys() - {new.name(reader)} if may_read_any_state(new, reader) else ():
-            found.setdefault(name, {}).setdefault(reader, set())
+        if may_read_any_state(new, reader):
+            for name in stacks.keys() - {new.name(reader)}:
+                found.setdefault(name, {}).setdefault(reader, set())
         for need, targets in reads_between(new, reader):
             names = {name for name in (*targets.found, *targets.possible) if name in stacks}
             if targets.doubt:
@@ -33860,9 +33978,10 @@ class PipelineEdits:
             names.update(name for name in ASSIGNED_NAME.findall(line)
                          if name.isupper() or name.lower() in handed - {"name"}
                          or line.removeprefix("export ").startswith(f"{name}="))
-            for name in () if line.startswith(("#", "//")) else {*map(str.lower, names)}:
-                whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
-                found.setdefault(name, []).append(re.sub("[\"']", "", whole))
+            if not line.startswith(("#", "//")):
+                for name in {*map(str.lower, names)}:
+                    whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
+                    found.setdefault(name, []).append(re.sub("[\"']", "", whole))
             if (files := HANDED_FILE.findall(line)) and not line.startswith(("#", "//")):
                 found.setdefault(VAR_FILE, []).append(" ".join(files))
         return found
@@ -33908,10 +34027,11 @@ class PipelineEdits:
                 if block.address in self.old.config_of(former).blocks:
                     found.setdefault(block.name.lower(), []).append((stack, (block.address,)))
             unit = self.new.unit_in(stack)
-            for file in unit.every_file if unit else ():
-                for whole, name in re.findall(r'get_env\(\s*"((?:TF_VAR_)?(\w+))"',
-                                              file.settings.text):
-                    found.setdefault(name.lower(), []).append((stack, (f"${whole}",)))
+            if unit:
+                for file in unit.every_file:
+                    for whole, name in re.findall(r'get_env\(\s*"((?:TF_VAR_)?(\w+))"',
+                                                  file.settings.text):
+                        found.setdefault(name.lower(), []).append((stack, (f"${whole}",)))
             if any(".workspace" in each.own_text for each in self.new.modules_in(config)):
                 found.setdefault("tf_workspace", []).append((stack, (NO_WORKSPACE.name,)))
         return found
@@ -34097,9 +34217,12 @@ class Scales:
                     self.worst_cases[key] = self.worst_case_in(*key)
                 stakes, worst = self.worst_cases[key]
                 found += stakes
-                pending += self.outputs_passed_on(stack, worst) if worst else ()
+                if worst:
+                    pending += self.outputs_passed_on(stack, worst)
                 # To find the lookups loads many stacks, and a part that is a risk does not need it.
-                for lookup in self.lookups_hit(stack, worst) if worst and not found else ():
+                if not worst or found:
+                    continue
+                for lookup in self.lookups_hit(stack, worst):
                     found += lookup.at_stake
                     pending += lookup.supposed
         return found
@@ -34998,9 +35121,9 @@ class StackStops:
                                        place_of_stack(revisions, directory))
         self.found = StackFindings(self.comments)
         self.result = Reviewed([], 0, [])
+        outcomes = stack.outcomes if stack else []
         self.ways = [WayToRun(name_of_trial(each.run.environment.name, name), each, trial)
-                     for each in (stack.outcomes if stack else ())
-                     for name, trial in [("", each), *each.trials]]
+                     for each in outcomes for name, trial in [("", each), *each.trials]]
         self.covered: set[tuple[str, str]] = set()  # the ways and the blocks that have a stop
 
     def names_of(self, environment: str) -> list[str]:
@@ -35157,7 +35280,9 @@ class StackStops:
         listed = {(each.environment, without_keys(each.what)) for each in shown}
         telling = self.stack.telling_outcomes
         for way in self.ways:
-            for block, stake in way.trial.stakes.items() if way.run.run.new else ():
+            if not way.run.run.new:
+                continue
+            for block, stake in way.trial.stakes.items():
                 if block in blocks and (way.name, block) not in listed:
                     is_own = (way.trial is way.run or block in way.trial.own_losses) and (
                         (way.name, block) not in self.covered)
@@ -39211,9 +39336,10 @@ class Sheet:
         # 3. Any other line runs up or down, and inside a frame it passes between the boxes.
         x, y = left + width // 2, top + BOX_HEIGHT * (other_top > top)
         line = f"M{x} {y}"
+        is_in_one_frame = self.labels[need].frame == name
+        passages = self.frames[name].passages(node, need) if is_in_one_frame else []
         stops = [(round(at) + corner_left, row + corner_top + BOX_HEIGHT, BOX_HEIGHT)
-                 for at, row in (self.frames[name].passages(node, need)
-                                 if self.labels[need].frame == name else ())]
+                 for at, row in passages]
         stops.append((other_left + other_width // 2, other_top + BOX_HEIGHT * (other_top < top), 0))
         for next_x, next_y, straight in stops:
             line += bend(x, y, next_x, next_y)
@@ -42779,7 +42905,9 @@ def instance_lines(question: Question, nodes: set[str]) -> list[str]:
     lines: list[str] = []
     for module in question.root.inwards():
         prefix = without_keys(module.prefix)
-        for each in module.config.of_kind("module", *RESOURCES) if node.startswith(prefix) else ():
+        if not node.startswith(prefix):
+            continue
+        for each in module.config.of_kind("module", *RESOURCES):
             if not is_part(node, [prefix + each.address]):
                 continue
             instances = module.instances(each)
@@ -43659,7 +43787,9 @@ def revisions_in(directory: str, typed: str) -> list[str]:
 
 def refuse_revisions(name: str, options: Document, arguments: list[str], directory: str) -> None:
     """Lead to -since if a question gets a revision in place of a path or an address."""
-    for word in arguments if options.get("since") == "" else ():
+    if options.get("since") != "":
+        return
+    for word in arguments:
         if os.path.exists(os.path.join(directory, word)):
             continue
         is_range = re.fullmatch(r"[\w/@~^-]+(\.[\w/@~^-]+)*\.\.\.?([\w@][\w./@~^-]*)?", word)
