@@ -4788,6 +4788,32 @@ POSIX_CLASSES = {
 PATTERN_PIECE = r"(?s)\\.|\[\^?\]?(?:\[:\w+:\]|\\.|[^\]\\])*\]|\(\?(?:P?<\w+>|[ims]*[:)])?|."
 
 
+def is_flag_group(piece: str) -> bool:
+    """Return whether a piece of a regular expression only sets flags, as "(?i)" does."""
+    return piece.startswith("(?") and piece.endswith(")")
+
+
+def ways_to_match(outline: str, length: int) -> int:
+    """Return at most how many ways Python tries to match a pattern in a text of this length."""
+    repeats = sum(map(outline.count, "*+{"))
+    if re.search(r"\(.*[*+?{|].*\)[*+{]", outline):  # a choice that is repeated, as in (a+)+
+        return int((2 + repeats + outline.count("|")) ** min(length, 64))
+    ways = math.comb(length + repeats + 1, repeats + 1) << outline.count("?")
+    return ways << outline.count(")") if "|" in outline else ways
+
+
+def piece_for_python(piece: str, flags: str) -> str:
+    """Return what Python writes for a piece of a regular expression of Go."""
+    if piece == r"\z" or piece == "$" and "m" not in flags:
+        return r"\Z"
+    if piece.startswith("["):
+        inside = re.sub(r"\[:(\w+):\]", lambda name: POSIX_CLASSES[name[1]], piece[1:])
+        if "--" in inside:
+            raise NotComputed
+        return "[" + re.sub(r"\\(.)|([\[&~|])", r"\\\1\2", inside)
+    return piece.replace("?", "?P") if piece.startswith("(?<") else piece
+
+
 def pattern_matches(pattern: str, text: str, most_ways: float,
                     argument: int = 1) -> "list[re.Match[str]]":
     """Return the matches of a regular expression of Go, if Python would find the same ones.
@@ -4798,35 +4824,23 @@ def pattern_matches(pattern: str, text: str, most_ways: float,
     pieces = re.findall(PATTERN_PIECE, pattern)
     outline = "".join(piece[0] for piece in pieces)  # without the content of classes and escapes
     flags = "".join(piece for piece in pieces if piece.startswith("(?") and "<" not in piece)
+    # 1. Go refuses some patterns.
     looks_around = "(?" in pieces and re.search(r"\(\?<?[=!]", pattern)
     require(not looks_around, "a pattern that looks neither ahead nor back", argument)
-    is_balanced = outline.count("(") == outline.count(")") + sum(
-        piece.startswith("(?") and piece.endswith(")") for piece in pieces)
+    is_balanced = outline.count("(") == outline.count(")") + sum(map(is_flag_group, pieces))
     has_quoted_part = r"\Q" in pieces  # in Go, a bracket between \Q and \E is a plain character
     require(is_balanced or has_quoted_part, "a pattern that closes each bracket which it opens",
             argument)
-    repeats = sum(map(outline.count, "*+{"))
-    ways = math.comb(len(text) + repeats + 1, repeats + 1) << sum(map(outline.count, "?"))
-    ways <<= outline.count(")") if "|" in outline else 0
-    if re.search(r"\(.*[*+?{|].*\)[*+{]", outline):
-        ways = (2 + repeats + outline.count("|")) ** min(len(text), 64)
-    has_late_flags = any(piece.startswith("(?") and piece.endswith(")") for piece in pieces[1:])
+    # 2. Python would read others in another way, or take too long.
+    has_late_flags = any(map(is_flag_group, pieces[1:]))
     has_other_syntax = (has_late_flags or "(?" in pieces or re.search(r"[*+?}]\+|\{,", outline)
                         or re.search(r"\\[0-9ZuUN]", pattern))
     has_other_classes = "\v" in text or "i" in flags and not text.isascii()
-    if ways > most_ways or has_other_syntax or has_other_classes:
+    if ways_to_match(outline, len(text)) > most_ways or has_other_syntax or has_other_classes:
         raise NotComputed
-    for number, piece in enumerate(pieces):
-        if piece == r"\z" or piece == "$" and "m" not in flags:
-            pieces[number] = r"\Z"
-        elif piece.startswith("["):
-            inside = re.sub(r"\[:(\w+):\]", lambda name: POSIX_CLASSES[name[1]], piece[1:])
-            if "--" in inside:
-                raise NotComputed
-            pieces[number] = "[" + re.sub(r"\\(.)|([\[&~|])", r"\\\1\2", inside)
-        elif piece.startswith("(?<"):
-            pieces[number] = piece.replace("?", "?P")
-    search = re.compile("".join(pieces), re.ASCII).search
+    # 3. The rest is translated.
+    translated = "".join(piece_for_python(piece, flags) for piece in pieces)
+    search = re.compile(translated, re.ASCII).search
     position = 0
     found: list[re.Match[str]] = []
     while position <= len(text) and (match := search(text, position)):
@@ -6877,31 +6891,45 @@ class Evaluator:
         function = self.functions.get(name) or FUNCTIONS.get(name)
         if name in TEMPLATE_FUNCTIONS:
             function = Function("string map", ANY, partial(self.rendered, name), "outline")
-        work = self.work
         if not function:
-            if name == "run_cmd":
-                self.miss_command(values)
-            if name in FILE_FUNCTIONS and values:
-                self.miss_path(values[0])
-            is_on_file = name in FILE_FUNCTIONS and values and isinstance(values[0], str)
-            inputs = [self.file_ingredients(name, values)] if is_on_file else values
-            inputs = [*inputs, self.place_of_commands] if name == "run_cmd" else inputs
-            return unknown_from(name, inputs, blamed=unknown_because(f"{name}()"))
+            return self.result_of_missing_function(name, values)
         values = list(checked_arguments(function, values))
         if name not in ("length", "lookup", "element", "contains"):
             for value in values:
-                work.go_through(value)
+                self.work.go_through(value)
         blamed = [value for value in values if isinstance(value, Unknown)
-                  or function.needs == "all" and work.contents(value).unknown]
+                  or function.needs == "all" and self.work.contents(value).unknown]
         if blamed and function.needs != "nothing":
-            read = self.read_in_part(name, values) if name in FILE_FUNCTIONS else []
-            operation = "position" if name == "index" else name  # in a recipe, "index" is a[b]
-            result = unknown_from(operation, values + read, function.gives, blamed)
-            result.refined |= function.gives is ANY or name == "jsonencode"
-            may_see_more = name in SEEING_MORE and not all(map(is_bare, values))
-            if may_see_more or name == "index" and is_known(values[1]):
-                return in_doubt(result)
-            return result
+            return self.result_of_unknown_arguments(name, function, values, blamed)
+        return self.computed_result(name, function, values)
+
+    def result_of_missing_function(self, name: str, values: list[Value]) -> Value:
+        """Return the unknown result of a function that we do not run, and note what it may read."""
+        inputs = values
+        if name == "run_cmd":
+            self.miss_command(values)
+            inputs = [*values, self.place_of_commands]
+        elif name in FILE_FUNCTIONS and values:
+            self.miss_path(values[0])
+            if isinstance(values[0], str):
+                inputs = [self.file_ingredients(name, values)]
+        return unknown_from(name, inputs, blamed=unknown_because(f"{name}()"))
+
+    def result_of_unknown_arguments(self, name: str, function: Function, values: list[Value],
+                                    blamed: list[Value]) -> Unknown:
+        """Return the result of a function that needs more than is known of ``blamed``."""
+        read = self.read_in_part(name, values) if name in FILE_FUNCTIONS else []
+        operation = "position" if name == "index" else name  # in a recipe, "index" is a[b]
+        result = unknown_from(operation, values + read, function.gives, blamed)
+        result.refined |= function.gives is ANY or name == "jsonencode"
+        may_see_more = name in SEEING_MORE and not all(map(is_bare, values))
+        if may_see_more or name == "index" and is_known(values[1]):
+            return in_doubt(result)
+        return result
+
+    def computed_result(self, name: str, function: Function, values: list[Value]) -> Value:
+        """Run a function. If a file or a text is at fault, the error or the unknown names it."""
+        work = self.work
         try:
             found = function.run(*values)
         except NotInClone as pointer:
@@ -17566,6 +17594,11 @@ class Lead(NamedTuple):
     is_secret: bool = False
     is_keys: bool = False  # whether ``was`` and ``becomes`` are only the keys of the value
 
+    @property
+    def is_list(self) -> bool:
+        """Whether the value was a list and stays one."""
+        return isinstance(self.was, list) and isinstance(self.becomes, list)
+
     def to(self, term: Term, *values: Value) -> Lead:
         """Return the lead one step further back, with its old and new value if they differ."""
         was, becomes = values or (self.was, self.becomes)
@@ -18646,26 +18679,37 @@ def behind_lead(facts: PlanFacts, lead: Lead) -> list[Behind]:
         blocks, choosers = made_blocks(term)
         if choosers:
             return changed_elements(lead, blocks, choosers, term.steps[1:])
-    # 6. The comparison of the revisions goes on into all inputs.
+    # 6. Anything else has changed with one of its inputs.
     if facts.old and (rounds := behind_loop_over_files(facts, term)) is not None:
         return [*map(lead.to if lead.rank == SETTLED else lead.suspect, rounds)]
-    if lead.rank == SETTLED and (used := outer_references(term)) is not None:
+    return all_inputs_of(lead) if lead.rank == SETTLED else changed_inputs_of(facts, lead)
+
+
+def all_inputs_of(lead: Lead) -> list[Behind]:
+    """Return a lead to each input of a value, so that both revisions are compared there too."""
+    if (used := outer_references(lead.term)) is not None:
         return list(map(lead.to, used))
+    sources = sources_of(lead.term)
+    return [lead.to(each) for inner in sources.inputs + sources.choosers
+            for each in without_plain_steps(inner)]
+
+
+def changed_inputs_of(facts: PlanFacts, lead: Lead) -> list[Behind]:
+    """Return the inputs of a value that its old and its new content point to."""
+    term = lead.term
     sources = sources_of(term)
-    behind = sources.inputs + sources.choosers
-    if lead.rank == SETTLED:
-        return [lead.to(each) for inner in behind for each in without_plain_steps(inner)]
-    # 7. A value that is unknown until apply comes from an input that is unknown too.
+    # 1. A value that is unknown until apply comes from an input that is unknown too.
     if lead.becomes is LATER:
-        return [lead.to(each) for each in behind if sources.is_copy or unknowns_in(each.value)]
-    # 8. Otherwise the values have to tell. An input that is known to stay is out of the question.
+        return [lead.to(each) for each in sources.inputs + sources.choosers
+                if sources.is_copy or unknowns_in(each.value)]
+    # 2. Otherwise the values have to tell. An input that is known to stay is out of the question.
     found = copied_from(lead, sources) if sources.is_copy else computed_from(lead, sources)
     found = [each for each in found if not (isinstance(each, Lead) and all_stay(facts, each.term))]
-    # 9. A forecast has no changes but those of the files, which its settled leads find.
+    # 3. A forecast has no changes but those of the files, which its settled leads find.
     if found and facts.old and not facts.plan.source.has_state and term.loops:
         return [each for each in found if not (isinstance(each, Lead) and each.rank == SUSPECTED)]
-    # 10. If no input is left, then this very expression was edited.
-    return found or edit_at(lead, by_default=bool(sources.inputs) or node.kind == "reference")
+    # 4. If no input is left, then this very expression was edited.
+    return found or edit_at(lead, by_default=bool(sources.inputs) or term.node.kind == "reference")
 
 
 def all_stay(facts: PlanFacts, term: Term) -> bool:
@@ -18849,8 +18893,7 @@ def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
         if lead.is_keys and isinstance(unmarked(term.value), dict) or is_constant_collection(node):
             return edit_at(lead)
     # 2. Of a list, the elements that differ are followed.
-    is_list = isinstance(lead.was, list) and isinstance(lead.becomes, list)
-    if node.kind in ("written", "tuple", "for") and is_list and is_whole and not lead.is_keys:
+    if node.kind in ("written", "tuple", "for") and lead.is_list and is_whole and not lead.is_keys:
         return changed_elements(lead, inputs, choosers)
     # 3. A condition has flipped with one of the operands that now agree with it.
     if node.kind == "operator" and node.value in ("!", "&&", "||") and type(lead.was) is bool:
@@ -18865,14 +18908,20 @@ def computed_from(lead: Lead, sources: Sources) -> list[Behind]:
     if node.kind == "template" and isinstance(lead.was, str) and is_whole:
         if (found := changed_holes(lead, inputs)) is not None:
             return found
-    inputs = [each for each in inputs + choosers if each.node.kind != "literal"]
-    # 6. What is new in a list comes from an input that holds it, as in concat(a, b).
-    if is_list and (found := changed_lists(lead, inputs)):
+    # 6. The form of any other expression tells little.
+    return suspected_inputs(lead, [each for each in inputs + choosers
+                                   if each.node.kind != "literal"])
+
+
+def suspected_inputs(lead: Lead, inputs: list[Term]) -> list[Behind]:
+    """Return what may have changed the result of a function or an operator."""
+    # 1. What is new in a list comes from an input that holds it, as in concat(a, b).
+    if lead.is_list and (found := changed_lists(lead, inputs)):
         return found
-    # 7. A key has gone from a merge(), and any argument may have had it.
-    if term.calls("merge") and not is_whole:
+    # 2. A key has gone from a merge(), and any argument may have had it.
+    if lead.term.calls("merge") and lead.term.steps:
         return [lead.to(each).doubted() for each in inputs]
-    # 8. Otherwise each input is a suspect, and so are a file that is read and the expression.
+    # 3. Otherwise each input is a suspect, and so are a file that is read and the expression.
     itself = edit_at(lead.doubted()) if inputs else []
     return [*map(lead.suspect, inputs), *read_files_of(lead, SUSPECTED), *itself]
 
@@ -19650,25 +19699,38 @@ def shown_values(was: Value, becomes: Value) -> list[str]:
     texts = [shown_text(side, most=MAX_VALUE_SIZE) for side in (was, becomes)]
     if max(map(len, texts)) <= MOST_SHOWN:
         return texts
-    if is_block_list(was) and is_block_list(becomes) and len(was) != len(becomes):
-        if (told := lone_blocks(was, becomes)) is not None:
-            return told
     if isinstance(was, list) and isinstance(becomes, list):
-        shared = set(map(essence_of, was)).intersection(map(essence_of, becomes))
-        sides = [[each for each in side if essence_of(each) not in shared]
-                 for side in (was, becomes)]
-        if len(sides[0]) == len(sides[1]) == 1:  # only one element differs
-            return shown_values(sides[0][0], sides[1][0])
-        if shared and any(sides):
-            return [f"[..., {shown_text(side)[1:]}" if side else "[...]" for side in sides]
+        if (told := differing_elements(was, becomes)) is not None:
+            return told
     if isinstance(was, dict) and isinstance(becomes, dict):
-        same = {key for key in was.keys() & becomes.keys() if was[key] == becomes[key]}
-        rests = [{key: side[key] for key in side if key not in same} for side in (was, becomes)]
-        if same and any(rests):
-            return [f"{{..., {shown_text(rest)[1:]}" if rest else "{...}" for rest in rests]
+        if (told := differing_entries(was, becomes)) is not None:
+            return told
     start = max(0, len(os.path.commonprefix(texts)) - 20)
     return [("..." if start else "") + text[start:start + MOST_SHOWN]
             + ("..." if len(text) > start + MOST_SHOWN else "") for text in texts]
+
+
+def differing_elements(was: list[Value], becomes: list[Value]) -> list[str] | None:
+    """Format two lists without the elements that they share. Return None if that saves nothing."""
+    if is_block_list(was) and is_block_list(becomes) and len(was) != len(becomes):
+        if (told := lone_blocks(was, becomes)) is not None:
+            return told
+    shared = set(map(essence_of, was)).intersection(map(essence_of, becomes))
+    sides = [[each for each in side if essence_of(each) not in shared] for side in (was, becomes)]
+    if len(sides[0]) == len(sides[1]) == 1:  # only one element differs
+        return shown_values(sides[0][0], sides[1][0])
+    if shared and any(sides):
+        return [f"[..., {shown_text(side)[1:]}" if side else "[...]" for side in sides]
+    return None
+
+
+def differing_entries(was: Attributes, becomes: Attributes) -> list[str] | None:
+    """Format two maps without the entries that they share. Return None if that saves nothing."""
+    same = {key for key in was.keys() & becomes.keys() if was[key] == becomes[key]}
+    rests = [{key: side[key] for key in side if key not in same} for side in (was, becomes)]
+    if same and any(rests):
+        return [f"{{..., {shown_text(rest)[1:]}" if rest else "{...}" for rest in rests]
+    return None
 
 
 def has_secret_values(way: WayBack, lead: Lead) -> bool:
@@ -20362,10 +20424,7 @@ class ArgumentRules(NamedTuple):
         if self.is_inherited(path, was, becomes):
             return
         if becomes is None and self.is_left_to_cloud(path):
-            # Such blocks should stay too, but some providers take them away in a custom diff.
-            if was and is_block_list(was) and self.has_forcing_part(path):
-                weight = MAY_REPLACE if self.exact("counted", path) else MAY_DIFFER
-                yield Difference(weight, path, was, becomes)
+            yield from self.differences_if_taken_away(path, was)
             return
         sides = [side for side in (was, becomes) if side is not None]
         has_schema = self.kind != "module" and "untyped" not in self.row
@@ -20381,11 +20440,7 @@ class ArgumentRules(NamedTuple):
         elif all(isinstance(side, dict) for side in sides):
             is_empty_entry = len(path) > 1 and not any(sides)
             level = MAY_DIFFER if is_empty_entry and not has_rules(self.kind) else SAME
-            old, new = as_map(was), as_map(becomes)
-            found = [each for name in {**new, **old}
-                     for each in self.differences((*path, name), old.get(name), new.get(name))]
-            is_overlooked = self.skips_inner_rules(path, becomes)
-            yield from map(as_overlookable, found) if is_overlooked else found
+            yield from self.entry_differences(path, was, becomes)
         # 5. Inner blocks have rules of their own.
         elif all(map(is_block_list, sides)):
             yield from self.block_differences(path, was, becomes)
@@ -20394,6 +20449,19 @@ class ArgumentRules(NamedTuple):
             level = self.level_of(path, was, becomes)
         if level != SAME:
             yield Difference(self.weight_of(level, path, was, becomes), path, was, becomes)
+
+    def entry_differences(self, path: Path, was: Value, becomes: Value) -> list[Difference]:
+        """Return how the entries of two objects differ. Either may be None."""
+        old, new = as_map(was), as_map(becomes)
+        found = [each for name in {**new, **old}
+                 for each in self.differences((*path, name), old.get(name), new.get(name))]
+        return [*map(as_overlookable, found)] if self.skips_inner_rules(path, becomes) else found
+
+    def differences_if_taken_away(self, path: Path, was: Value) -> Iterator[Difference]:
+        """Yield a doubt about blocks that are left to the cloud, as a provider may remove them."""
+        if was and is_block_list(was) and self.has_forcing_part(path):
+            weight = MAY_REPLACE if self.exact("counted", path) else MAY_DIFFER
+            yield Difference(weight, path, was, None)
 
     def is_inherited(self, path: Path, was: Value, becomes: Value) -> bool:
         """Return whether an argument comes or goes that only repeats the provider's own value."""
@@ -20459,28 +20527,39 @@ class ArgumentRules(NamedTuple):
             read = [(key,) for key in keys.split(",")]
             found = [each if each.path[len(path) + 1:] in read and each.becomes is not None
                      else as_overlookable(each) for each in found]
-        # 3. The number of blocks may count. The cloud may have made a first one, and the provider
-        #    may overlook one.
+        yield from found
+        # 3. The list as a whole may differ too.
+        if whole := self.difference_of_lists(path, was, becomes, found, len(gone) != len(came)):
+            yield whole
+
+    def difference_of_lists(self, path: Path, was: Value, becomes: Value, found: list[Difference],
+                            is_uneven: bool) -> Difference | None:
+        """Return what the number and the order of inner blocks add to what was ``found`` in them.
+
+        ``is_uneven`` says that not as many blocks come as go.
+        """
+        old, new = was or [], becomes or []
         is_set = bool(self.exact("sets", path) or self.exact("hashed", path))
-        has_other_number = len(gone) != len(came) or not is_set and len(old) != len(new)
+        has_other_number = is_uneven or not is_set and len(old) != len(new)
         level = self.level_of_blocks(path, old, new)
-        only_spells_out = any(new) and not (old or found) and self.exact("loose", path) == [
-            "presence"]
-        if only_spells_out:  # the cloud has filled in such a block, with these very defaults
-            found.append(Difference(MAY_DIFFER, path, was, becomes))
-        elif has_other_number and self.exact("counted", path):
+        # 1. A new block may only spell out the defaults with which the cloud has filled it in.
+        if any(new) and not (old or found) and self.exact("loose", path) == ["presence"]:
+            return Difference(MAY_DIFFER, path, was, becomes)
+        # 2. The number of blocks may count. The cloud may have made a first one, and the provider
+        #    may overlook one.
+        if has_other_number and self.exact("counted", path):
             is_sure = not (self.field("loose", path) or self.exact("hashed", path)
                            or self.exact("kept", path) and not (old and new))
-            found.append(Difference(REPLACES if is_sure else MAY_REPLACE, path, was, becomes))
-        # 4. A block that comes or goes takes its defaults along, and in a list the provider
+            return Difference(REPLACES if is_sure else MAY_REPLACE, path, was, becomes)
+        # 3. A block that comes or goes takes its defaults along, and in a list the provider
         #    compares the blocks place by place. So more may change than the files show.
-        elif (has_other_number or not is_set and has_moved(old, new)) and self.may_force(path):
-            if all(each.weight < MAY_REPLACE for each in found):
-                found.append(Difference(MAY_REPLACE, path, was, becomes))
-        elif level != SAME:
-            each = Difference(self.weight_of(level, path, was, becomes), path, was, becomes)
-            found.append(as_overlookable(each) if self.may_hash_alike(path, old, new) else each)
-        yield from found
+        if (has_other_number or not is_set and has_moved(old, new)) and self.may_force(path):
+            is_news = all(each.weight < MAY_REPLACE for each in found)
+            return Difference(MAY_REPLACE, path, was, becomes) if is_news else None
+        if level == SAME:
+            return None
+        each = Difference(self.weight_of(level, path, was, becomes), path, was, becomes)
+        return as_overlookable(each) if self.may_hash_alike(path, old, new) else each
 
     def may_hash_alike(self, path: Path, was: list[Value], becomes: list[Value]) -> bool:
         """Return whether a set has a hash of its own, by which both sides have as many blocks."""
@@ -20735,6 +20814,27 @@ class Fault(NamedTuple):
     written: Value  # the very expression, or a block with the path of its argument
     error: InvalidValue | None = None  # None if it may not fail in a real plan
     is_secret: bool = False  # whether the words of the error could give a secret away
+
+
+def keeps_attribute(change: Planned, name: str) -> bool:
+    """Return whether a change leaves an attribute as it is, unless that is what was edited."""
+    if change.action is not Action.UPDATE:
+        return change.action is Action.NO_OP
+    return not (is_refreshed(change, name) or name in type_row(change.kind).get("renews", ()))
+
+
+def renewed_attribute(change: Planned, name: str, is_block: bool) -> Unknown:
+    """Return an attribute that a change does not keep. Of some, a plan may still know the value."""
+    may_stay = change.action is Action.UPDATE and is_refreshed(change, name)
+    is_sure = not (is_block or may_stay) and is_surely_unknown(change, name)
+    return new_attribute(change.address, name, is_sure)
+
+
+def copied_argument(name: str, arguments: Attributes, stays: bool) -> str:
+    """Return the argument whose value an attribute of terraform_data has in a plan, or ""."""
+    if name == "output":  # any change makes it unknown, unless there is no input
+        return "input" if stays or unmarked(arguments.get("input")) is None else ""
+    return "" if name == "id" else name
 
 
 class ForecastInstance(ModuleInstance):
@@ -21020,10 +21120,7 @@ class ForecastInstance(ModuleInstance):
             self.forecast.asked.setdefault(address, set()).add(name)
             change = self.forecast.change(address)
             former = self.forecast.former(address)
-        may_be_renewed = change.action is Action.UPDATE and is_refreshed(change, name)
-        survives_update = change.action is Action.UPDATE and not (
-            may_be_renewed or name in row.get("renews", ()))
-        stays = change.action is Action.NO_OP or survives_update
+        stays = keeps_attribute(change, name)
         is_imported = self.is_new_side and not former and self.forecast.is_imported(address)
         # 1. What the change leaves alone has the value that the old revision gave it.
         if former and stays and all(each.path[0] != name for each in change.differences):
@@ -21036,11 +21133,9 @@ class ForecastInstance(ModuleInstance):
         source = row["id"][0] if stays and name == "id" and "id" in row else name
         arguments = self.arguments(block, key)
         # 4. terraform_data has no provider to add anything to its arguments.
-        if address.kind == "terraform_data" and name != "id" and not is_ignored:
-            if name != "output":
-                return arguments.get(name)
-            if stays or unmarked(arguments.get("input")) is None:  # else the output is new
-                return arguments.get("input")
+        if address.kind == "terraform_data" and not is_ignored:
+            if copied := copied_argument(name, arguments, stays):
+                return arguments.get(copied)
         # 5. An argument that is set has the value that is written.
         value = arguments.get(source)
         is_argument = source in block.body and not isinstance(block.body[source], NestedBlocks)
@@ -21049,8 +21144,7 @@ class ForecastInstance(ModuleInstance):
         # 6. Any other attribute of a new object is a new symbol.
         if not stays:
             is_block = not is_argument and bool(value)
-            symbol = new_attribute(address, name, not (is_block or may_be_renewed)
-                                   and is_surely_unknown(change, name))
+            symbol = renewed_attribute(change, name, is_block)
         # 7. So is an edited argument of which a part is ignored, as with ignore_changes = [tags.a].
         elif is_ignored and former and is_argument:
             symbol = new_attribute(address, name, False)
@@ -24765,6 +24859,35 @@ class Gap(NamedTuple):
     is_entangled: bool = False  # a depends_on would make a loop, as one end is a whole module
 
 
+def order_among(survey: Survey, possible: Sequence[Gap]) -> Order:
+    """Return which ends of some gaps need each other. To need a block is to need its module."""
+    names = dict.fromkeys(name for gap in possible for name in (gap.pair.waiter, gap.pair.needed))
+    ends = dict.fromkeys(end.node for gap in possible for end in (gap.waiter, gap.needed))
+    calls = ends.keys() - survey.found.keys()
+    return Order(survey.deps, {**names, **ends}, {
+        node: calls.intersection(module_paths(node)) for node in survey.deps if calls})
+
+
+def pairs_with_nearest_call(survey: Survey, possible: Sequence[Gap]) -> set[Missing]:
+    """Return the pairs that count if a module has several calls: those nearest to the waiter."""
+    rivals = grouped(possible, lambda gap: (gap.pair.waiter,
+                                            survey.found[gap.pair.needed].block.spot))
+    nearest: set[Missing] = set()
+    for group in rivals.values():
+        deepest = max(len(gap.waiter.scope.prefix) for gap in group)
+        nearest.update(gap.pair for gap in group if len(gap.waiter.scope.prefix) == deepest)
+    return nearest
+
+
+def is_harmless_gap(survey: Survey, gap: Gap) -> bool:
+    """Return whether a gap is worth no more than a note, by its kind or by what exists already."""
+    pair = gap.pair
+    # A new object cannot be too early for one that is there already.
+    is_there = pair.needed in survey.standing.staying and pair.waiter in survey.standing.coming
+    return (is_minor(gap) or is_there and not pair.row.on_destroy
+            or survey.standing.is_untouched(pair.waiter, pair.needed))
+
+
 def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
     """Return the dependencies that the configuration needs but does not declare.
 
@@ -24778,21 +24901,11 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
                                      pair.row))
     possible = [Gap(pair, seen_from(survey, pair.waiter, pair.needed),
                     seen_from(survey, pair.needed, pair.waiter)) for pair in pairs]
-    names = dict.fromkeys(name for pair in pairs for name in (pair.waiter, pair.needed))
-    ends = dict.fromkeys(end.node for gap in possible for end in (gap.waiter, gap.needed))
-    calls = ends.keys() - survey.found.keys()
-    order = Order(survey.deps, {**names, **ends}, {
-        node: calls.intersection(module_paths(node)) for node in survey.deps if calls})
+    order = order_among(survey, possible)
     connected = {pair for pair in pairs if order.waits(pair.waiter, pair.needed)
                  or order.waits(pair.needed, pair.waiter)}
     satisfied = {(pair.row, pair.waiter) for pair in connected if not pair.row.each}
-    # Of the calls of one module, only the one that is nearest to the waiter counts.
-    rivals = grouped(possible, lambda gap: (gap.pair.waiter,
-                                            survey.found[gap.pair.needed].block.spot))
-    nearest: set[Missing] = set()
-    for group in rivals.values():
-        deepest = max(len(gap.waiter.scope.prefix) for gap in group)
-        nearest.update(gap.pair for gap in group if len(gap.waiter.scope.prefix) == deepest)
+    nearest = pairs_with_nearest_call(survey, possible)
     found = {}  # a review names each pair of places once, however often their module is called
     for gap in possible:
         pair = gap.pair
@@ -24804,10 +24917,7 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
         if gap.waiter.block.kind == "module" and not can_wait(survey, gap.waiter.node):
             continue
         has_other = (pair.row, pair.waiter) in satisfied
-        # A new object cannot be too early for one that is there already.
-        is_there = pair.needed in survey.standing.staying and pair.waiter in survey.standing.coming
-        is_harmless = has_other or is_minor(gap) or is_there and not pair.row.on_destroy
-        is_harmless |= survey.standing.is_untouched(pair.waiter, pair.needed)
+        is_harmless = has_other or is_harmless_gap(survey, gap)
         found[place] = gap._replace(level="note") if is_harmless else gap
     kept = without_loops(survey, found.values())
     return kept if waiters else without_implied(with_head_starts(survey, kept), order)
@@ -25846,6 +25956,40 @@ def mark_by_comments(stop: CheckStop, printed: Mapping[IgnoreComment, tuple[str,
                 stop.rule = handle.names["rule"][0]
 
 
+def place_of_lapsed_comment(
+        decision: Sequence[CheckStop],
+        idle: Mapping[IgnoreComments, list[IgnoreComment]]) -> tuple[str, int] | None:
+    """Return where a printed comment is for only some stops of a decision, or for what is gone.
+
+    The ``idle`` comments are those with a mark that no stop has.
+    """
+    for stop in decision:
+        if stop.comment and stop.comment.marks:
+            return stop.place_of_comment
+    for stop in decision:
+        if not stop.comment:
+            for comment in idle[stop.comments]:
+                if comment.is_for(stop.names, ("stack", "environment")):
+                    return stop.comments.place_of(comment)
+    return None
+
+
+def make_offer(left: Sequence[CheckStop], offer: Paste | None,
+               lapsed: tuple[str, int] | None) -> None:
+    """Give the stops of a decision that nothing accepts the comment to paste, and say why."""
+    remarks = []
+    if lapsed:
+        remarks.append(f"The comment at {lapsed[0]}:{lapsed[1]} has lapsed, as the stakes have"
+                       " changed.")
+    is_one_of_many = len({(each.where[0], each.where[2], each.rule) for each in left}) > 1
+    if is_one_of_many:
+        remarks.append("Several stops have this cause, and one comment accepts them all.")
+    for stop in left:
+        stop.offer = offer
+        stop.remark = stop.remark or " ".join(remarks)
+        stop.is_one_of_many = is_one_of_many
+
+
 def read_comments(stops: Sequence[CheckStop]) -> None:
     """Mark each stop with the comment that accepts it, or else with one to paste."""
     sources = [*dict.fromkeys(each.comments for each in stops)]
@@ -25864,25 +26008,9 @@ def read_comments(stops: Sequence[CheckStop]) -> None:
         for stop in decision:
             mark_by_comments(stop, {comment: place for way in marks
                                     for comment, place in by_mark.get(way[stop], {}).items()})
-        left = [each for each in decision if not each.comment]
-        if not left:
-            continue
-        # 2. A printed comment has lapsed if it is for only some of these, or for what is gone.
-        lapsed = next(itertools.chain(
-            (each.place_of_comment for each in decision if each.comment and each.comment.marks),
-            (places[each] for stop in left for each in idle[stop.comments]
-             if each.is_for(stop.names, ("stack", "environment")))), None)
-        remarks = [f"The comment at {lapsed[0]}:{lapsed[1]} has lapsed, as the stakes have"
-                   " changed."] if lapsed else []
-        # 3. The next one is for the whole decision.
-        offer = offer_for(decision, marks)
-        is_one_of_many = len({(each.where[0], each.where[2], each.rule) for each in left}) > 1
-        if is_one_of_many:
-            remarks.append("Several stops have this cause, and one comment accepts them all.")
-        for stop in left:
-            stop.offer = offer
-            stop.remark = stop.remark or " ".join(remarks)
-            stop.is_one_of_many = is_one_of_many
+        # 2. If any stop is left, the next comment is for the whole decision.
+        if left := [each for each in decision if not each.comment]:
+            make_offer(left, offer_for(decision, marks), place_of_lapsed_comment(decision, idle))
 
 
 # --- the findings of a stack --------------------------------------------------------------
@@ -27240,6 +27368,17 @@ class GitEntry(NamedTuple):
     repository: str = ""  # the top of the repository or submodule that has the content
 
 
+def edited_entries(top: str, index: str, version: str) -> dict[str, GitEntry]:
+    """Return what a commit or the index has at each path where the work tree has something else."""
+    words = git_names(top, index, "diff", "--raw", "--no-abbrev", "--no-renames",
+                      "--ignore-submodules=none", *{version} - {INDEX}, "--")
+    found = {}
+    for line, name in zip(words[::2], words[1::2]):
+        mode, _, checksum, *_ = line[1:].split()
+        found[name] = GitEntry() if mode == ABSENT else GitEntry(mode, checksum, top)
+    return found
+
+
 class GitDisk(StillDisk):
     """The files of a commit or of the index. Nothing is copied.
 
@@ -27271,6 +27410,30 @@ class GitDisk(StillDisk):
         """Note how a version of a repository differs from its work tree. "" has no files."""
         index = os.environ.get("GIT_INDEX_FILE", "")  # "git commit -a" gives hooks its own
         index = index if os.path.isabs(index) and top == self.top else ""
+        # 1. The index tells which files the version lacks, and which the work tree cannot show.
+        found, untracked = self.entries_by_index(top, index, version)
+        # 2. A version that stands alone does not have the files that git ignores.
+        if self.is_alone:
+            ignored = git_names(top, index, "ls-files", "-oi", "--exclude-standard", "--directory")
+            untracked.update(name.rstrip("/") for name in ignored)
+            found.update(dict.fromkeys((name.rstrip("/") for name in ignored), GitEntry()))
+        # 3. A diff tells which files have another content.
+        if version not in ("", WORK_TREE):
+            found.update(edited_entries(top, index, version))
+        # 4. A submodule has entries of its own. What a tool has made is left as it is.
+        for name, entry in found.items():
+            path = path_in(top, name)
+            if entry.mode == SUBMODULE and os.path.exists(os.path.join(path, ".git")):
+                with suppress(MinigraphError):  # a shallow submodule lacks the commit
+                    self.add_entries(path, entry.checksum)
+                    continue
+            is_made = STATE_FILE.search(name) or set(name.split("/")).intersection(TOOL_FOLDERS)
+            if not (name in untracked and (is_made or is_inside(path, module_cache()))):
+                self.entries[path] = entry
+
+    def entries_by_index(self, top: str, index: str,
+                         version: str) -> tuple[dict[str, GitEntry], set[str]]:
+        """Return the entries that the list of files gives a version, and the untracked names."""
         found = {}
         untracked = set()
         for line in git_names(top, index, "ls-files", "-vso", "--exclude-standard"):
@@ -27290,25 +27453,7 @@ class GitDisk(StillDisk):
                 found[name] = GitEntry(mode, checksum, top)
             elif self.is_alone and tag != "?" and (tag in "Ssh" or mode == SUBMODULE):
                 found[name] = GitEntry(mode, checksum, top)  # git may overlook edits of these
-        if self.is_alone:
-            ignored = git_names(top, index, "ls-files", "-oi", "--exclude-standard", "--directory")
-            untracked.update(name.rstrip("/") for name in ignored)
-            found.update(dict.fromkeys((name.rstrip("/") for name in ignored), GitEntry()))
-        words = [] if version in ("", WORK_TREE) else git_names(
-            top, index, "diff", "--raw", "--no-abbrev", "--no-renames", "--ignore-submodules=none",
-            *{version} - {INDEX}, "--")
-        for line, name in zip(words[::2], words[1::2]):
-            mode, _, checksum, *_ = line[1:].split()
-            found[name] = GitEntry() if mode == ABSENT else GitEntry(mode, checksum, top)
-        for name, entry in found.items():
-            path = path_in(top, name)
-            if entry.mode == SUBMODULE and os.path.exists(os.path.join(path, ".git")):
-                with suppress(MinigraphError):  # a shallow submodule lacks the commit
-                    self.add_entries(path, entry.checksum)
-                    continue
-            is_made = STATE_FILE.search(name) or set(name.split("/")).intersection(TOOL_FOLDERS)
-            if not (name in untracked and (is_made or is_inside(path, module_cache()))):
-                self.entries[path] = entry
+        return found, untracked
 
     def close(self) -> None:
         """End the processes of git."""
@@ -29546,6 +29691,27 @@ class LabelIndex:
                 if other != label and other - PLAIN_WORDS <= label]
 
 
+def files_of_label(same: list[VariableFile], beneath: list[VariableFile], label: frozenset[str],
+                   required: set[str]) -> list[VariableFile]:
+    """Return the close files with a label, and each other that gives a value which they lack."""
+    chosen = [file for file in same if file.closeness > SHARED_FILE]
+    for file in same + sorted(beneath, key=lambda file: -len(file.words & label)):
+        if file.variables & required - variables_of(chosen):
+            chosen.append(file)
+    return chosen
+
+
+def in_order_of_layers(chosen: list[VariableFile],
+                       extras: Mapping[frozenset[str], list[VariableFile]],
+                       labels: LabelIndex) -> list[VariableFile]:
+    """Return the chosen files and the ``extras`` whose words fit them, the most general first."""
+    words = {word for file in chosen for word in file.words} | PLAIN_WORDS
+    added = [file for other in labels.within(frozenset(words)) for file in extras[other]
+             if file not in chosen]
+    return sorted(chosen + added, key=lambda file: (
+        not file.is_common, file.closeness, len(file.words - PLAIN_WORDS), -file.name.count("../")))
+
+
 def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
     """Sort the files of a stack into environments. ``required`` has no value without a file."""
     seeds = [file for file in files if file.closeness > SHARED_FILE or file.variables & required]
@@ -29568,11 +29734,8 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
         is_base = first in layers and (label & PLAIN_WORDS or not label)
         if is_base or first in layers and not needed <= variables_of(same):
             continue
-        chosen = [file for file in same if file.closeness > SHARED_FILE]
         beneath = [file for other in labels.within(label) for file in by_label[other]]
-        for file in same + sorted(beneath, key=lambda file: -len(file.words & label)):
-            if file.variables & required - variables_of(chosen):
-                chosen.append(file)
+        chosen = files_of_label(same, beneath, label, required)
         is_whole = needed <= variables_of(chosen)
         # An empty file of its own is an environment only if the stack can do with it.
         if first.closeness == OWN_FILE and not first.variables and not is_whole:
@@ -29580,12 +29743,8 @@ def bindings_of(files: list[VariableFile], required: set[str]) -> list[Binding]:
         # Shared files alone make no environment of a stack that needs a file of its own as well.
         if first.closeness == SHARED_FILE and has_close_files and (is_marked or not is_whole):
             continue
-        words = {word for file in chosen for word in file.words} | PLAIN_WORDS
-        chosen += [file for other in extra_labels.within(frozenset(words)) for file in extras[other]
-                   if file not in chosen]
+        chosen = in_order_of_layers(chosen, extras, extra_labels)
         layers.update(chosen)
-        chosen.sort(key=lambda file: (not file.is_common, file.closeness,
-                                      len(file.words - PLAIN_WORDS), -file.name.count("../")))
         is_likely = first.closeness > SHARED_FILE or is_whole and not has_close_files
         found.append(Binding(first.name, chosen, is_likely))
     return sorted(found, key=lambda each: each.name)
@@ -29743,7 +29902,9 @@ class Binder:
         groups: dict[tuple[str, ...], dict[str, str]] = {}
         for stack in self.below[scope]:
             words = re.findall(r"[^\W_]+", stack[len(scope):].lower())
-            for at, word in enumerate(words if len(words) > 1 else ()):
+            if len(words) < 2:
+                continue
+            for at, word in enumerate(words):
                 groups.setdefault((*words[:at], "", *words[at + 1:]), {})[word] = stack
         return [group for group in groups.values() if len(group) > 1]
 
@@ -30453,22 +30614,29 @@ class StackEnvironments:
             else:
                 pairs.append(EnvironmentPair(name, old, None, doubt=doubt_of_rename(name, came)))
             # 3. The edit of a file still counts, if the file is out of use after the same change.
-            used = {file for each in successors[:1] or self.now for file in each.var_files}
-            if any(path_in(self.stack, file) in self.binder.changed
-                   for file in kept.var_files if file not in used):
+            if self.has_edited_file_beyond(kept, successors[:1] or self.now):
                 pairs.append(EnvironmentPair(f"the files that {old.name} had", kept, kept))
-        for new in came:
-            before = self.in_old(new) if self.former else new
-            # 4. A new block may describe what has been run all along, if its files were there.
-            if self.former and len({*before.var_files} - {NO_FILE}) == len(
-                    {*new.var_files} - {NO_FILE}):
-                pairs.append(EnvironmentPair(new.name, before, new))
-            # 5. With a new file it is new, if the old settings told us of all the others.
-            elif self.then or not self.former:
-                pairs.append(EnvironmentPair(new.name, None, new))
-            else:
-                pairs.append(EnvironmentPair(new.name, before, new, Sureness.GUESSED))
-        return pairs
+        return pairs + [*map(self.newly_declared_pair, came)]
+
+    def has_edited_file_beyond(self, environment: Environment,
+                               others: Sequence[Environment]) -> bool:
+        """Return whether the change edits a file that an environment has and the others lack."""
+        used = {file for each in others for file in each.var_files}
+        return any(path_in(self.stack, file) in self.binder.changed
+                   for file in environment.var_files if file not in used)
+
+    def newly_declared_pair(self, new: Environment) -> EnvironmentPair:
+        """Pair an environment that only the new settings declare with what it may have been."""
+        if not self.former:
+            return EnvironmentPair(new.name, None, new)
+        before = self.in_old(new)
+        # 1. A new block may describe what has been run all along, if its files were there.
+        if len({*before.var_files} - {NO_FILE}) == len({*new.var_files} - {NO_FILE}):
+            return EnvironmentPair(new.name, before, new)
+        # 2. With a new file it is new, if the old settings told us of all the others.
+        if self.then:
+            return EnvironmentPair(new.name, None, new)
+        return EnvironmentPair(new.name, before, new, Sureness.GUESSED)
 
     def sides_of(self, binding: Binding) -> list[Environment | None]:
         """Return the old and the new form of an inferred environment."""
@@ -32029,6 +32197,25 @@ def without_new_files(run: Run, forecast: Forecast, touches: list[Touch]) -> lis
     return [each for each in touches if not (each.access is Access.UNSEEN and is_for_new_key(each))]
 
 
+def touches_by_downloads(sides: Sides) -> list[Touch]:
+    """Return the files of downloads that differ, and that a hidden read may meet."""
+    downloaded = sorted(differing_downloads(sides.old.inputs, sides.new.inputs))
+    if not downloaded:
+        return []
+    return [Touch(path, read.access) for read in reads_of(sides.new, True) if read.access.is_hidden
+            for path in downloaded
+            if fits_pattern(read._replace(path=os.path.normpath(read.path)), path)]
+
+
+def are_read_by_data_sources(loader: SideLoader, run: Run, sides: Sides,
+                             hidden: list[Touch]) -> bool:
+    """Return whether only data sources read some files, and no function or unit does."""
+    by_others = {each for side, config in zip((run.old, run.new), sides) if side
+                 for files in (config.inputs.files, side.unit and side.unit.readable) if files
+                 for each in loader.observer.hidden_among(side, files.reads)}
+    return by_others.isdisjoint(hidden)
+
+
 def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
                  touches: Sequence[Touch]) -> Iterator[NotCompared]:
     """Yield the changed files on which a plan may depend, without the forecast having seen them."""
@@ -32037,11 +32224,7 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
     latest = run.environment.latest
     hidden = [each for each in touches
               if each.access.is_hidden and not (latest.ruled_out or latest.is_any)]
-    downloaded = sorted(differing_downloads(sides.old.inputs, sides.new.inputs))
-    reads = reads_of(sides.new, True) if downloaded else set()
-    hidden += [Touch(path, read.access) for read in reads if read.access.is_hidden
-               for path in downloaded
-               if fits_pattern(read._replace(path=os.path.normpath(read.path)), path)]
+    hidden += touches_by_downloads(sides)
     alternatives = sorted({each.file for each in hidden if each.access is Access.ALTERNATIVE})
     unseen = sorted({each.file for each in hidden}.difference(alternatives))
     if unseen:
@@ -32051,10 +32234,8 @@ def hidden_reads(loader: SideLoader, run: Run, sides: Sides,
                  *(unit.work.unknown_paths for unit in loader.units_in(run.environment) if unit)]
         is_by_function = {*unseen} <= {each.file for each in hidden if each.access is Access.UNSEEN}
         # The forecast takes the result of a data source as changed, and weighs what that reaches.
-        by_others = {each for side, config in zip((run.old, run.new), sides) if side
-                     for files in (config.inputs.files, side.unit and side.unit.readable) if files
-                     for each in loader.observer.hidden_among(side, files.reads)}
-        is_weighed = by_others.isdisjoint(hidden) and {*hidden} <= {*touches}
+        is_weighed = (are_read_by_data_sources(loader, run, sides, hidden)
+                      and {*hidden} <= {*touches})
         yield NotCompared(OpenKind.MODULE_TO_FETCH if is_for_module else OpenKind.UNSEEN_READ, "",
                           f"It may read {some([*map(new.name, unseen)], 2)} in a way that minigraph"
                           " cannot follow.", Remedy.GET if is_for_module else Remedy.PLAN,
@@ -33491,6 +33672,34 @@ UNSURE_OF_OUTPUTS = (OpenKind.MODULE_TO_FETCH, OpenKind.MODULE_MISSING, OpenKind
                      OpenKind.PROVIDER)  # with these, an output changes only in the worst case
 
 
+class OwedOutputs(NamedTuple):
+    """What the changed outputs of one stack mean for the stacks that read them."""
+
+    taken: dict[str, set[str]]  # the changed outputs that each reader takes
+    supposed: list[SupposedChange]
+    stakes: list[Stake]  # the readers whose plan may fail, as a part of an output is gone
+
+
+def outputs_owed_by(revisions: Revisions, stack: ComparedStack, outcomes: list[Outcome],
+                    blocks: Mapping[str, set[str]]) -> OwedOutputs:
+    """Follow the outputs that change in some runs to the ``blocks`` by which each reader reads."""
+    new = revisions.new
+    outputs = {name for each in outcomes for name in each.outputs}
+    added = {name for name in outputs if f"output.{name}" not in stack.old.blocks}
+    shrunk = {name for each in outcomes for name in each.shrunk_outputs}
+    runs = [*outcomes, *(trial for each in outcomes for _, trial in each.trials)]
+    forecasts = [each.worst.forecast for each in runs if each.worst]
+    found = OwedOutputs({}, [], [])
+    for reader, names in sorted(blocks.items()):
+        # A new output matters only to a reader that has done without it, as try() allows.
+        owed = outputs - added | mentioned_before(revisions, reader, added)
+        taken = found.taken[new.name(reader)] = owed & outputs_read(new, reader, names, owed)
+        found.supposed.extend(other_outputs(stack.pair.stack, forecasts, reader, names, taken))
+        if shrunk & taken and shrunk & outputs_read(new, reader, names, shrunk, False):
+            found.stakes.append(Stake("", Harm.PLAN_MAY_FAIL, new.name(reader)))
+    return found
+
+
 def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
                  readers: Iterable[str]) -> Iterator[NotCompared]:
     """Yield each stack whose outputs change while another may read them."""
@@ -33502,21 +33711,8 @@ def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
     readers = tuple(readers)
     blocks = readers_of(new, {stack.name: stack.pair.stack for stack, _ in changed}, readers)
     for stack, outcomes in changed:
-        outputs = {name for each in outcomes for name in each.outputs}
-        added = {name for name in outputs if f"output.{name}" not in stack.old.blocks}
-        shrunk = {name for each in outcomes for name in each.shrunk_outputs}
-        runs = [*outcomes, *(trial for each in outcomes for _, trial in each.trials)]
-        forecasts = [each.worst.forecast for each in runs if each.worst]
-        seen = {}
-        supposed: list[SupposedChange] = []
-        stakes = []
-        for reader, names in sorted(blocks.get(stack.name, {}).items()):
-            # A new output matters only to a reader that has done without it, as try() allows.
-            owed = outputs - added | mentioned_before(revisions, reader, added)
-            taken = seen[new.name(reader)] = owed & outputs_read(new, reader, names, owed)
-            supposed += other_outputs(stack.pair.stack, forecasts, reader, names, taken)
-            if shrunk & taken and shrunk & outputs_read(new, reader, names, shrunk, False):
-                stakes.append(Stake("", Harm.PLAN_MAY_FAIL, new.name(reader)))
+        seen, supposed, stakes = outputs_owed_by(revisions, stack, outcomes,
+                                                 blocks.get(stack.name, {}))
         if users := sorted(name for name, names in seen.items() if names):
             files = files_behind([touch for each in outcomes for touch in each.touches])
             behind = reachable(readers_by_name(new, readers), *users) - {stack.name, *users}
@@ -35312,6 +35508,48 @@ class Judged(NamedTuple):
     accepted: list[AcceptedLoss]
 
 
+def shown_stakes(reviewed: Mapping[str, StackStops], risks: Iterable[Risk]) -> list[Stake]:
+    """Return the stakes of the findings and the open parts, with the marks that they have now."""
+    return [*(stake._replace(stack=name) for name, each in reviewed.items()
+              for stake in each.found.stakes()),
+            *(stake for each in risks for stake in each.marked.at_stake)]
+
+
+def losses_in_other_runs(reviewed: Mapping[str, StackStops],
+                         shown: list[Stake]) -> tuple[list[Risk], list[Stake]]:
+    """Return the losses in runs that the answer leaves out, as a ``shown`` stake speaks for them.
+
+    The first are stops of their own. The second only follow from a loss that is shown.
+    """
+    by_stack = grouped(shown, lambda each: each.stack)
+    unsaid: list[Risk] = []
+    following: list[Stake] = []
+    for name, each in reviewed.items():
+        own_shown = by_stack.get(name, [])
+        rules = {without_keys(stake.what): stake.cause for stake in reversed(own_shown)}
+        others = [*each.stakes_of_other_runs(own_shown)]
+        following += [stake for stake, is_own in others if not is_own]
+        by_block = grouped((stake for stake, is_own in others if is_own), lambda stake: stake.what)
+        unsaid += [each.risk_of_other_runs(stakes, rules[block])
+                   for block, stakes in by_block.items()]
+    return unsaid, following
+
+
+def judged_change(reviewed: Mapping[str, StackStops], risks: list[Risk],
+                  stakes: list[Stake]) -> Judged:
+    """Return the answer about a change whose stops the comments have marked."""
+    reviews = {name: each.review() for name, each in reviewed.items()}
+    # What an error leaves open is not worth a comment, as to mend that comes first.
+    broken = {name for name, review in reviews.items() if review.problems}
+    parts = [part._replace(offers=()) if part.stack in broken else part
+             for part in (each.marked for each in risks)]
+    accepted = [*(loss._replace(stack=name) for name, each in reviewed.items()
+                  for loss in each.found.accepted()),
+                *(loss for each in risks for loss in each.accepted())]
+    worst_first = sorted(dict.fromkeys(stakes), key=lambda each: [*Harm].index(each.harm))
+    return Judged(reviews, parts, worst_first, accepted)
+
+
 def with_comments_read(change: Comparison) -> Judged:
     """Return the findings and the open parts of a comparison, with what the change accepts."""
     revisions = change.observer.revisions
@@ -35325,26 +35563,13 @@ def with_comments_read(change: Comparison) -> Judged:
     for name in {part.stack for part in change.ledger.not_compared} - stacks.keys():
         stacks[name] = StackStops(revisions, path_in(new.top, name), None)
     risks = [stacks[part.stack].risk_of(part) for part in change.ledger.not_compared]
-
-    def shown_stakes() -> list[Stake]:
-        return [*(stake._replace(stack=name) for name, each in reviewed.items()
-                  for stake in each.found.stakes()),
-                *(stake for each in risks for stake in each.marked.at_stake)]
     # 2. So is a loss in a run for which the answer lets another run speak.
-    by_stack = grouped(shown_stakes(), lambda each: each.stack)
-    unsaid: list[Risk] = []
-    following: list[Stake] = []
-    for name, each in reviewed.items():
-        rules = {without_keys(stake.what): stake.cause for stake in reversed(by_stack.get(name, []))}
-        others = [*each.stakes_of_other_runs(by_stack.get(name, []))]
-        following += [stake for stake, is_own in others if not is_own]
-        by_block = grouped((stake for stake, is_own in others if is_own), lambda stake: stake.what)
-        unsaid += [each.risk_of_other_runs(stakes, rules[block]) for block, stakes in by_block.items()]
+    unsaid, following = losses_in_other_runs(reviewed, shown_stakes(reviewed, risks))
     # 3. The comments mark them.
     read_comments([stop for _, each in sorted(stacks.items())
                    for stop in [*each.found.stops, *each.found.of_risks]])
     # 4. Such a run is named only if it is all that keeps its block at stake.
-    stakes = shown_stakes()
+    stakes = shown_stakes(reviewed, risks)
     reasons = {block: [each.accepted_by for each in own] for block, own in grouped(
         stakes, lambda each: (each.stack, without_keys(each.what))).items()}
     risks += [each for each in unsaid if each.marked.is_risk
@@ -35352,15 +35577,7 @@ def with_comments_read(change: Comparison) -> Judged:
     stakes += [stake for each in unsaid for stake in each.marked.at_stake]
     stakes += [each if None in (own := reasons[each.stack, each.what]) else
                each._replace(accepted_by=own[0]) for each in following]
-    reviews = {name: each.review() for name, each in reviewed.items()}
-    # What an error leaves open is not worth a comment, as to mend that comes first.
-    parts = [part._replace(offers=()) if part.stack in reviews and reviews[part.stack].problems
-             else part for part in (each.marked for each in risks)]
-    accepted = [*(loss._replace(stack=name) for name, each in reviewed.items()
-                  for loss in each.found.accepted()),
-                *(loss for each in risks for loss in each.accepted())]
-    return Judged(reviews, parts, sorted(dict.fromkeys(stakes), key=lambda each: [*Harm].index(each.harm)),
-                  accepted)
+    return judged_change(reviewed, risks, stakes)
 
 
 # === LOGS =============================================================================
@@ -40447,17 +40664,47 @@ def report_on_errors(text: str, planned: PlannedConfig) -> tuple[str, Document]:
 ConfigOfUnit = Callable[[str], Optional[PlannedConfig]]  # None if its files are not here
 
 
+def report_on_failed_units(text: str, applies: Sequence[LoggedApply],
+                           planned_of: ConfigOfUnit) -> tuple[str, Document]:
+    """Return which Terragrunt units of a log have failed, as text and as JSON."""
+    failure = units_failure(text, applies)
+    report = text_of(failure_lines(failure))
+    unplanned = sorted(failure.get("failed_units", {}).keys() - {each.unit for each in applies})
+    for unit, ending in endings_before_any_step(text, unplanned, planned_of).items():
+        report += text_of([f"{unit}, which had no step:", *ending_lines(ending), ""])
+        failure.setdefault("failed_plans", {})[unit] = ending_document(ending)
+    return report, failure
+
+
+def report_on_last_apply(text: str, applies: Sequence[LoggedApply], graph: Deps | None,
+                         planned: PlannedConfig | None,
+                         failure: Document) -> tuple[str, Document, Document]:
+    """Return the ``timings_report`` for a log of one stack. ``failure`` goes into its JSON."""
+    last = applies[-1]
+    timings = timings_of(last.steps, graph, tool_of(text))._replace(
+        is_destroy=is_a_destroy(last, graph or {}))
+    before = f"The last of {len(applies)} applies in this log:\n\n" if len(applies) > 1 else ""
+    after = "" if timings.chain else f"\n{wrapped(NO_GRAPH)}\n"
+    needs = planned.deps if planned else graph or {}
+    own = any(without_keys(step.address) in needs for step in last.steps)
+    ended = ending_of(last, timings, text, needs if own else {}, planned if own else None)
+    costs = edge_costs(timings, planned, tool_of(text)) if planned and not ended else []
+    document = {**timings_document(timings), **failure,
+                **present(ending=ending_document(ended) if ended else None,
+                          depends_on=[*map(cost_document, costs)],
+                          applies=len(applies) if len(applies) > 1 else None)}
+    after += text_of([line for each in costs for line in cost_lines(timings, each)])
+    return (before + render_timings(timings, gaps_in(last), ended) + after,
+            document, trace_document(timings))
+
+
 def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Deps] = dict,
                    planned: PlannedConfig | None = None,
                    planned_of: ConfigOfUnit = lambda unit: None) -> tuple[str, Document, Document]:
     """Return the report on a log's last apply: as text, as JSON, and as a trace for a browser."""
     applies = logged_applies(text)
-    failure = units_failure(text, applies)
-    before = text_of(failure_lines(failure))
-    unplanned = sorted(failure.get("failed_units", {}).keys() - {each.unit for each in applies})
-    for unit, ending in endings_before_any_step(text, unplanned, planned_of).items():
-        before += text_of([f"{unit}, which had no step:", *ending_lines(ending), ""])
-        failure.setdefault("failed_plans", {})[unit] = ending_document(ending)
+    before, failure = report_on_failed_units(text, applies, planned_of)
+    # 1. A log without a step may still tell why there is none.
     if not applies and failure:
         return before, failure, {"traceEvents": []}
     if not applies and re.search(r"(Apply|Destroy) complete!.* [1-9]\d* (added|changed|des)", text):
@@ -40474,31 +40721,18 @@ def timings_report(text: str, graph: Deps | None = None, order: Callable[[], Dep
             'Use the log of an apply, with lines such as "aws_vpc.main: Creation complete after'
             ' 12s" or the same in JSON. The log of a plan does not show times: for the causes of'
             ' its changes, run "minigraph why -plan=FILE".')
+    # 2. A run of Terragrunt has an apply for each unit.
     if len({apply.unit for apply in applies}) > 1:
         report, document, trace = units_report(applies, graph, order(), text, planned_of)
         if repeated := sorted(unit for unit, own in grouped(applies, lambda each: each.unit).items()
                               if own[1:]):
             before += wrapped(f"This log has several applies of {some(repeated, 3)}.") + "\n\n"
         return before + report, {**document, **failure}, trace
-    last = applies[-1]
-    if last.unit and (of_unit := planned_of(last.unit)):
+    # 3. Any other log is about one stack or unit.
+    if (unit := applies[-1].unit) and (of_unit := planned_of(unit)):
         planned, graph = of_unit, of_unit.deps
-    timings = timings_of(last.steps, graph, tool_of(text))._replace(
-        is_destroy=is_a_destroy(last, graph or {}))
-    if len(applies) > 1:
-        before += f"The last of {len(applies)} applies in this log:\n\n"
-    after = "" if timings.chain else f"\n{wrapped(NO_GRAPH)}\n"
-    needs = planned.deps if planned else graph or {}
-    own = any(without_keys(step.address) in needs for step in last.steps)
-    ended = ending_of(last, timings, text, needs if own else {}, planned if own else None)
-    costs = edge_costs(timings, planned, tool_of(text)) if planned and not ended else []
-    document = {**timings_document(timings), **failure,
-                **present(ending=ending_document(ended) if ended else None,
-                          depends_on=[*map(cost_document, costs)],
-                          applies=len(applies) if len(applies) > 1 else None)}
-    after += text_of([line for each in costs for line in cost_lines(timings, each)])
-    return (before + render_timings(timings, gaps_in(last), ended) + after,
-            document, trace_document(timings))
+    report, document, trace = report_on_last_apply(text, applies, graph, planned, failure)
+    return before + report, document, trace
 
 
 def units_failure(text: str, applies: Sequence[LoggedApply]) -> Document:
@@ -41604,6 +41838,31 @@ def drawn_steps(steps: StepGraph, with_all_edges: bool) -> Drawn:
                  facts=present(notes=steps.notes, not_sure=unsure))
 
 
+def graph_of_resources(context: Setting, drawn: Drawn, root: ModuleInstance | None, causes: Causes,
+                       data: bool) -> Drawn:
+    """Reduce the graph of all blocks to its resources. With a ``root``, to those with instances."""
+    whole = drawn.deps
+    turned = of_destroy(context.options)
+    shows_data = data and not turned and context.options["format"] != "html"
+    shown = {node for node in whole if is_resource(node) or node in causes.missing
+             if shows_data or not is_data(node)}
+    if root:
+        drawn = what_runs(context, root, shown, drawn)
+    shown -= drawn.left_out
+    # A variable, local or output that is asked about stays, to show what it reaches.
+    shown.update(name for name in context.arguments if name in whole and not is_resource(name)
+                 and not module_of(name)[1].startswith("module."))
+    if turned:
+        drawn = turned_round(drawn)
+        shown = set(map(destroy_node, shown))
+    if not data:
+        return drawn._replace(deps=deciding_edges(drawn.deps, shown), whole=drawn.deps)
+    # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
+    deps = {node: found - {node} for node, found in contract(drawn.deps, shown).items()}
+    explicit = set() if turned else explicit_edges(whole, causes, deps)
+    return drawn._replace(deps=deps, explicit=explicit)
+
+
 def asked_graph(context: Setting, data: bool, needed: bool = True,
                 running: bool = True) -> tuple[Drawn, int]:
     """Return the graph that the options ask for, and the exit status: 1 if errors were found.
@@ -41641,25 +41900,8 @@ def asked_graph(context: Setting, data: bool, needed: bool = True,
     drawn = drawn._replace(facts=open_facts(causes))
     if context.options["type"] == "plan":
         return drawn, status
-    turned = of_destroy(context.options)
-    shown = {node for node in whole if is_resource(node) or node in causes.missing
-             if data and not turned and context.options["format"] != "html" or not is_data(node)}
-    if running:
-        drawn = what_runs(context, root, shown, drawn)
-    shown -= drawn.left_out
-    # A variable, local or output that is asked about stays, to show what it reaches.
-    shown.update(name for name in context.arguments if name in whole and not is_resource(name)
-                 and not module_of(name)[1].startswith("module."))
     drawn = drawn._replace(notes=[HIDES] if status else [])
-    if turned:
-        drawn = turned_round(drawn)
-        shown = set(map(destroy_node, shown))
-    if not data:
-        return drawn._replace(deps=deciding_edges(drawn.deps, shown), whole=drawn.deps), status
-    # Drop self-edges. They occur when the inputs of a missing module refer to its own outputs.
-    deps = {node: found - {node} for node, found in contract(drawn.deps, shown).items()}
-    explicit = set() if turned else explicit_edges(whole, causes, deps)
-    return drawn._replace(deps=deps, explicit=explicit), status
+    return graph_of_resources(context, drawn, root if running else None, causes, data), status
 
 
 def open_facts(causes: Causes) -> Document:
@@ -43119,54 +43361,66 @@ def neighbors_answer(context: Setting, question: Question, first: set[str],
         existence, suspects)
 
 
-def paths_answer(context: Setting, question: Question, first: set[str],
-                 second: set[str]) -> WhyAnswer:
-    """Return why ``first`` waits for ``second``. The status is 0 for yes, 1 for no, else 2."""
-    deps, _, doubtful, guessed, apart, *_ = question
+class PathsBetween(NamedTuple):
+    """The shortest paths between two things, in both directions."""
+
+    onward: list[list[Edge]]
+    backward: list[list[Edge]]
+    unconfirmed: set[str]  # the missing modules without whose files the answer is a guess
+    in_both_ways: set[str]  # the missing modules that keep us from telling the direction
+
+
+def paths_between(question: Question, first: set[str], second: set[str], most: int) -> PathsBetween:
+    """Return up to ``most`` paths in each direction. Those without a guessed edge go first."""
+    deps, _, doubtful, guessed, *_ = question
     beyond = {edge: module for edge, module in doubtful.items()
               if edge in guessed or module not in first | second}
     sure = {node: {need for need in found if (node, need) not in beyond}
             for node, found in deps.items()} if beyond else deps
-    most = MOST_PATHS if context.options["all"] else 1
     paths = shortest_paths(sure, first, second, most) or shortest_paths(deps, first, second, most)
     back = shortest_paths(sure, second, first, most) or shortest_paths(deps, second, first, most)
     onward, backward = ([list(zip(path, path[1:])) for path in side] for side in (paths, back))
-    edges = onward or backward
-    unknown = {beyond[edge] for path in edges for edge in path if edge in beyond}
+    unconfirmed = {beyond[edge] for path in onward or backward for edge in path if edge in beyond}
     modules = {doubtful[edge] for path in onward + backward for edge in path if edge in doubtful}
-    answer = "waits"
-    texts = []
-    status = 0
-    ends = [] if paths else open_between(context, question, first, second)
-    if ends:
-        answer = "not known"
-        status = 2
-        edges = []
-        texts = ["The files do not tell. It depends on:\n"
-                 + "\n".join(f"  {end.node}: {end.text}" for end in ends), BRING_VALUES]
-    elif paths and back and modules and (unknown or modules.intersection(paths[0], back[0])):
-        answer = "refer to each other"
-        status = 2
-        edges += backward
-        texts = ["They refer to each other:",
-                 wrapped(f"Not here yet: {some(sorted(modules))}. {AFTER_INIT}")]
-    elif unknown:
-        answer = "likely" if paths else "likely the other way round"
-        status = 2 if paths else 1
-        texts = ["Likely, but not certain:" if paths else "Likely it is the other way round:",
-                 wrapped(f"Only the files of {some(sorted(unknown))} can confirm it."
-                         f" {BRING_MODULES}") if question.root else BRING_VALUES]
-    elif back and not paths:
-        answer = "other way round"
-        texts = ["It is the other way round:"]
-        status = 1
-    elif not paths:
-        answer = "neither"
-        status = 1
-        texts = [apart]
+    is_mutual = paths and back and (unconfirmed or modules.intersection(paths[0], back[0]))
+    return PathsBetween(onward, backward, unconfirmed, modules if is_mutual else set())
+
+
+def paths_answer(context: Setting, question: Question, first: set[str],
+                 second: set[str]) -> WhyAnswer:
+    """Return why ``first`` waits for ``second``. The status is 0 for yes, 1 for no, else 2."""
+    most = MOST_PATHS if context.options["all"] else 1
+    onward, backward, unconfirmed, in_both_ways = paths_between(question, first, second, most)
+    ends = [] if onward else open_between(context, question, first, second)
     existence = instance_lines(question, first) + instance_lines(question, second)
-    return WhyAnswer(answer, status, edges, [*texts[:1], *edges, *texts[1:], "\n".join(existence)],
-                     existence)
+
+    def answer(verdict: str, status: int, edges: list[list[Edge]], before: str = "",
+               after: str = "") -> WhyAnswer:
+        paragraphs: list[str | list[Edge]] = [before, *edges, after, "\n".join(existence)]
+        return WhyAnswer(verdict, status, edges, paragraphs, existence)
+    # 1. A value that we do not know may make an edge that we do not see.
+    if ends:
+        told = "\n".join(f"  {end.node}: {end.text}" for end in ends)
+        return answer("not known", 2, [], f"The files do not tell. It depends on:\n{told}",
+                      BRING_VALUES)
+    # 2. Through a missing module, paths may lead both ways, and only one of them is real.
+    if in_both_ways:
+        return answer("refer to each other", 2, onward + backward, "They refer to each other:",
+                      wrapped(f"Not here yet: {some(sorted(in_both_ways))}. {AFTER_INIT}"))
+    # 3. A path in one direction is likely, if it has a guessed edge.
+    if unconfirmed:
+        advice = wrapped(f"Only the files of {some(sorted(unconfirmed))} can confirm it."
+                         f" {BRING_MODULES}") if question.root else BRING_VALUES
+        if onward:
+            return answer("likely", 2, onward, "Likely, but not certain:", advice)
+        return answer("likely the other way round", 1, backward,
+                      "Likely it is the other way round:", advice)
+    # 4. The rest is certain.
+    if onward:
+        return answer("waits", 0, onward)
+    if backward:
+        return answer("other way round", 1, backward, "It is the other way round:")
+    return answer("neither", 1, [], question.apart)
 
 
 class Validated(NamedTuple):
@@ -43920,22 +44174,71 @@ def use_rows_of_work_tree(command: str, options: Document, directory: str) -> No
         use_team_rows(Snapshot(directory).own_settings.rows)
 
 
+def directory_and_words(argv: Sequence[str]) -> tuple[str, list[str]]:
+    """Return the value of -chdir, which may stand anywhere, and the other words of a command."""
+    words = list(argv)
+    if len(words) > 2 and words[0].lstrip("-") == "chdir" != words[0]:
+        words[:2] = [f"-chdir={words[1]}"]
+    if chdir := next((word for word in words if re.match("--?chdir=", word)), ""):
+        words.remove(chdir)
+    return chdir.partition("=")[2], words
+
+
+def with_help_as_option(words: list[str]) -> list[str]:
+    """Turn "help plan" into "-help plan". In "help plna", only the unknown command is left."""
+    if words[:1] != ["help"]:
+        return words
+    rest = words[1:]
+    has_help = rest in ([], ["help"], ["state"]) or command_in(rest)
+    return ["-help", *rest] if has_help else rest
+
+
+def checked_call(name: str, words: list[str], directory: str) -> tuple[Document, list[str]]:
+    """Return the options and the arguments among the words after a command. Refuse wrong ones."""
+    options, arguments = read_options(name, words)
+    count_arguments(name, arguments)
+    refuse_revisions(name, options, arguments, directory)
+    settle_format(name, options)
+    check_options(options)
+    if "ADDRESS" in COMMANDS[name].arguments:
+        arguments = [address.removeprefix("resource.") for address in arguments]
+    return options, arguments
+
+
+def adjust_view(view: View, name: str, options: Document, directory: str) -> None:
+    """Let a view print as the options of a command and the environment ask."""
+    view.color = view.color and not options["no-color"]
+    if "environment" in options or name == "timings":  # a key in any address may be a URL
+        view.hidden = without_plain_secrets
+        viewpoint().directory = None if options["format"] in ("json", "sarif") else directory
+    view.compact = options.get("compact-warnings", False)
+    is_in_ci = any(map(os.environ.get, ("CI", "TF_BUILD", "TF_IN_AUTOMATION")))
+    progress().tell = view.note if is_in_ci else None
+
+
+def run_named_command(name: str, words: list[str], directory: str, view: View) -> int:
+    """Run a command on the words that follow its name, and return its exit status."""
+    options, arguments = checked_call(name, words, directory)
+    adjust_view(view, name, options, directory)
+    if directory and not os.path.isdir(directory):
+        advice = "This is a file. Name its directory." if os.path.exists(directory) else (
+            "There is no such directory.")
+        raise MinigraphError(f"-chdir={directory} is not a directory", advice)
+    if "DIR" in COMMANDS[name].arguments and arguments:
+        directory, arguments = asked_place(name, directory, arguments[0], options, view)
+    view.doing(f"Reading {directory or os.getcwd()}")
+    use_rows_of_work_tree(name, options, directory)
+    with ExitStack() as opened:
+        return COMMANDS[name].run(Setting(options, arguments, directory, view, opened, {}))
+
+
 def run_command(argv: Sequence[str]) -> int:
     """Run the command in ``argv`` and return its exit status. Show errors that the user can fix."""
     if is_completion(line := os.environ.get("COMP_LINE", ""), argv):
         View().write(text_of(completions(line, argv)))
         return 0
-    words = list(argv)
-    directory = ""
-    if len(words) > 2 and words[0].lstrip("-") == "chdir" != words[0]:
-        words[:2] = [f"-chdir={words[1]}"]
-    if chdir := next((word for word in words if re.match("--?chdir=", word)), ""):
-        words.remove(chdir)  # -chdir may appear anywhere on the command line
-        directory = chdir.partition("=")[2]
-    if words[:1] == ["help"]:
-        rest = words[1:]
-        has_help = rest in ([], ["help"], ["state"]) or command_in(rest)
-        words = ["-help", *rest] if has_help else rest
+    directory, words = directory_and_words(argv)
+    words = with_help_as_option(words)
     if not words or not HELP.isdisjoint(words):
         View().write(help_text(command_in([word for word in words if word not in HELP])))
         return 0 if words else 1
@@ -43949,30 +44252,7 @@ def run_command(argv: Sequence[str]) -> int:
     try:
         if problem or not name:
             raise problem or unknown_command(words)
-        options, arguments = read_options(name, words[len(name.split()):])
-        count_arguments(name, arguments)
-        refuse_revisions(name, options, arguments, directory)
-        settle_format(name, options)
-        check_options(options)
-        if "ADDRESS" in COMMANDS[name].arguments:
-            arguments = [address.removeprefix("resource.") for address in arguments]
-        view.color = view.color and not options["no-color"]
-        if "environment" in options or name == "timings":  # a key in any address may be a URL
-            view.hidden = without_plain_secrets
-            viewpoint().directory = None if options["format"] in ("json", "sarif") else directory
-        view.compact = options.get("compact-warnings", False)
-        is_in_ci = any(map(os.environ.get, ("CI", "TF_BUILD", "TF_IN_AUTOMATION")))
-        progress().tell = view.note if is_in_ci else None
-        if directory and not os.path.isdir(directory):
-            advice = "This is a file. Name its directory." if os.path.exists(directory) else (
-                "There is no such directory.")
-            raise MinigraphError(f"-chdir={directory} is not a directory", advice)
-        if "DIR" in COMMANDS[name].arguments and arguments:
-            directory, arguments = asked_place(name, directory, arguments[0], options, view)
-        view.doing(f"Reading {directory or os.getcwd()}")
-        use_rows_of_work_tree(name, options, directory)
-        with ExitStack() as opened:
-            return COMMANDS[name].run(Setting(options, arguments, directory, view, opened, {}))
+        return run_named_command(name, words[len(name.split()):], directory, view)
     except RecursionError:
         view.diagnostics([Diagnostic("Nested too deeply", "A list or object has too many levels.")])
     except MinigraphError as error:
