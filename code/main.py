@@ -9,22 +9,21 @@ unknown values, builds a second graph of create and destroy steps, and walks it 
     python3 main.py plan | apply | destroy                     where only these four types occur
     python3 main.py -help                                      commands; for one: COMMAND -help
 
-text -> blocks -> values -> graph -> order -> plan -> steps -> run -> answers -> words -> commands
+The reading path: these definitions, in this order, are the engine. Search for each by its name.
 
-The reading path: these functions, in this order, are the engine.
-
-  config_graph          every reference is an edge
-  find_cycle            a graph with a loop has no order
-  waves                 what can run together
-  critical_path         the longest chain: no number of workers can beat it
-  transitive_reduction  the picture without the edges that a path implies
-  make_plan             from a configuration and a state to a plan, in a column of steps
-  plan_nodes            each block is planned after all that it needs
-  plan_resource         what happens to one object, and where an unknown forces a replacement
-  effective_cbd         how create_before_destroy spreads
-  apply_graph           the rules of order between creates, updates and destroys
-  walk                  workers take what is ready; what needs a failed step is skipped
-  Apply                 each step: its entry in the journal, its provider, the state
+  config_graph          ORDER  every reference is an edge
+  find_cycle            GRAPH  a graph with a loop has no order
+  waves                 GRAPH  what can run together
+  critical_path         GRAPH  the chain with the most nodes: no number of workers can beat it
+  transitive_reduction  GRAPH  the picture without the edges that a path implies
+  make_plan             PLAN   from a configuration and a state to a list of changes
+  plan_nodes            PLAN   each block is planned after all that it needs
+  plan_resource         PLAN   what happens to one object, and where an unknown replaces it
+  effective_cbd         PLAN   how create_before_destroy spreads
+  steps_of              PLAN   a change becomes a step, and a replacement becomes two
+  apply_graph           PLAN   the rules of order between creates, updates and destroys
+  walk                  GRAPH  workers take what is ready; what needs a failed step is skipped
+  Apply                 RUN    each step: its entry in the journal, its provider, the state
 
 More starting points: read_native turns native syntax into the form of JSON syntax, Parser makes
 a tree of an expression, Evaluator computes it, EngineModule gives it the planned objects, and
@@ -32,7 +31,7 @@ review_config decides what review reports.
 
 What each part is for. A first reading takes those with a star, and can skip the others.
 
-  * GRAPH     loops, waves, paths and the walk, on any graph
+  * GRAPH     loops, waves, paths and the walk, on any graph; its last section can wait
     READ      files become blocks, and expressions become trees
     VALUE     what an expression is worth, or why that is unknown
   * ORDER     blocks become nodes, and references become edges
@@ -226,6 +225,7 @@ def find_cycle(deps: Deps) -> list[str] | None:
     """Return any loop, such as ["a", "b", "a"], or None. ``find_cycles`` finds shorter ones.
 
     This is a depth-first search. Reaching a node that is still on the current path closes a loop.
+    It keeps a stack of its own, because a long chain would exceed Python's limit of recursion.
     """
     status: dict[str, str] = {}
     path: list[str] = []
@@ -272,7 +272,7 @@ def topological_order(deps: Deps) -> list[str]:
 
 
 def critical_path(deps: Deps) -> list[str]:
-    """Return the longest dependency chain, in execution order. Ties are broken alphabetically."""
+    """Return the chain with the most nodes, in execution order. Ties are broken alphabetically."""
     path: list[str] = []
     for wave in reversed(waves(deps)):
         found = deps[path[-1]].intersection(wave) if path else wave
@@ -287,7 +287,12 @@ BITS = 8192  # how many nodes ``implied_edges`` checks per pass; this limits mem
 
 
 def transitive_reduction(deps: Deps) -> Deps:
-    """Return the graph without edges that a longer path implies. A cyclic graph stays as is."""
+    """Return the graph without edges that a longer path implies. A cyclic graph stays as is.
+
+    Each node keeps ``deps[node] - reachable(deps, *deps[node])``: its dependencies, without those
+    that another of them leads to. To ask that of each node takes too long in a large graph. So the
+    nodes are numbered in their order, and ``implied_edges`` keeps each set as the bits of a number.
+    """
     reduced = {node: set(found) for node, found in deps.items()}
     try:
         order = topological_order(deps)
@@ -306,7 +311,8 @@ def implied_edges(needs: list[list[int]], start: int) -> Iterator[tuple[int, int
     bits = {start + place: 1 << place for place in range(min(BITS, len(needs) - start))}
     reach: dict[int, int] = {}  # node number -> bit mask of the nodes that it can reach
     for position in range(start, len(needs)):
-        direct = beyond = 0
+        direct = 0  # what the node needs itself
+        beyond = 0  # what its dependencies lead to; an edge to one of these is implied
         for target in needs[position]:
             direct |= bits.get(target, 0)
             beyond |= reach.get(target, 0)
@@ -396,10 +402,12 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
     false, the node has no work. If one of the three raises an error, the node fails:
     everything that needs it is skipped, and the rest goes on.
 
-    Only ``visit`` runs in the pool. ``instant`` nodes skip it, because a hand-over costs more than
-    their work. ``weigh`` estimates durations, so that the longest chain starts first. ``tick`` is
-    called regularly. No node starts once ``stopped`` returns true. For a given number of workers,
-    the walk takes O((V + E) log V) time.
+    Only ``visit`` runs in the pool. For a given number of workers, the walk takes O((V + E) log V)
+    time. The other options are refinements, which a first reading can pass over:
+
+    - ``tick`` is called regularly, and no node starts once ``stopped`` returns true.
+    - ``weigh`` estimates durations. Of the ready nodes, the one with the longest chain starts first.
+    - An ``instant`` node is visited without a worker, because its work costs less than a hand-over.
     """
     if parallelism < 1:
         raise ValueError("parallelism must be at least 1")
@@ -407,7 +415,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
     from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
     walked = Walk(deps, weigh)
     running: dict[Future[Any], str] = {}  # in the order of their starts
-    ended: list[Future[Any]] = []  # those of them that are done, the next one to finish last
+    ended: list[Future[Any]] = []  # those of them that are done, taken from the end of the list
 
     def visited_here(node: str) -> Future[Any]:
         future: Future[Any] = Future()
@@ -452,6 +460,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
 
 # --- more questions to a graph --------------------------------------------------------
 # reachable({"a": {"b"}, "b": {"c"}}, "a")  ->  {"b", "c"}
+# The reading path uses only ``reachable`` and ``contract``. The rest serves other questions.
 
 LOOPS_A_TANGLE = 20  # the maximum number of loops to list per strongly connected component
 
@@ -9096,8 +9105,9 @@ class Causes:
         """The root module."""
         return self.scopes[""].config
 
-    def edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
+    def record_edges(self, node: str, needed: Iterable[Needed]) -> set[str]:
         """Return a node's dependencies, and record the first reference to each as the edge's cause.
+
         A depends_on entry counts as the cause only if no other reference creates the same edge.
         """
         found = set()
@@ -9158,7 +9168,7 @@ def add_edges_of_imports(deps: Deps, causes: Causes) -> None:
         for block in scope.config.of_kind("import"):
             node = scope.prefix + block.address
             if block.address not in scope.config.blocks and node in deps:
-                deps[node] |= causes.edges(node, [
+                deps[node] |= causes.record_edges(node, [
                     (scope.prefix + target, use)
                     for target, use in edges_of(scope.config, block.address)])
 
@@ -9192,7 +9202,8 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
     """Return the dependency graph of a configuration and its modules, and the cause of each edge.
 
     Each block is a node, and each reference or entry of depends_on is an edge. A block in a module
-    has the calls before its name, as in "module.net.aws_vpc.a".
+    has the calls before its name, as in "module.net.aws_vpc.a". The loader has put the references
+    and the entries of each block into ``config.uses``, where ``needs_of`` looks them up.
     """
     deps: Deps = {}
     causes = Causes()
@@ -9201,7 +9212,8 @@ def config_graph(config: Config) -> tuple[Deps, Causes]:
         for block in scope.config.blocks.values():
             if block.kind != "check":  # nothing waits for a check
                 node = scope.prefix + block.address
-                deps[node] = causes.edges(node, needs_of(scope, block))
+                deps[node] = causes.record_edges(node, needs_of(scope, block))
+    # Without modules and import blocks, that is the whole graph.
     add_edges_of_calls(deps, causes)
     add_edges_of_imports(deps, causes)
     guess_edges_of_missing_modules(deps, causes)
@@ -9221,7 +9233,7 @@ def add_edges_of_calls(deps: Deps, causes: Causes) -> None:
             scope.prefix + address for address, block in scope.config.blocks.items()
             if block.kind not in ("provider", "check"))
         for gate in scope.gates - scope.parent.gates:
-            deps[gate] = causes.edges(gate, call_settings(scope.parent, scope.call))
+            deps[gate] = causes.record_edges(gate, call_settings(scope.parent, scope.call))
 
 
 # The questions about a change need the graph of each revision many times, and only read it.
@@ -9287,7 +9299,9 @@ def needs_of(scope: Scope, block: Block) -> list[Needed]:
     A variable also needs the value that is passed in, and a resource needs its provider.
     """
     found: list[Needed] = [(gate, None) for gate in scope.gates]
-    if scope.config.modules.get(block.address) is None:
+    # A block needs what it refers to. The arguments of a module are needed by its variables instead.
+    is_loaded_module = scope.config.modules.get(block.address) is not None
+    if not is_loaded_module:
         found += [(scope.prefix + target, use)
                   for target, use in edges_of(scope.config, block.address)]
     if block.kind == "variable" and scope.call and scope.parent:
@@ -13077,7 +13091,7 @@ class WhyReplaced(Enum):
 
 
 class WantedObject:
-    """An object as its configuration wants it. It writes down what ``plan_resource`` decides.
+    """An object as its configuration wants it, with a method for each ``Change`` that it may get.
 
     ``arguments`` is what to compare with the state. An ignored part has its old value there.
     """
@@ -13127,8 +13141,9 @@ class WantedObject:
 
 def forces_replacement(type_name: str, name: str, was: Value, becomes: Value) -> bool:
     """Return whether a provider cannot make this change of an argument in place."""
-    is_idle = name == "keepers" and only_adds_nulls(was, becomes)
-    return name in SCHEMAS[type_name].force_new and not is_idle
+    if name == "keepers" and only_adds_nulls(was, becomes):  # the provider overlooks a null keeper
+        return False
+    return name in SCHEMAS[type_name].force_new
 
 
 def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | None,
@@ -13145,7 +13160,7 @@ def plan_resource(evaluator: Evaluator, resource: Resource, prior: Instance | No
         return wanted.created(triggered)
     if prior.tainted:  # its last apply has failed halfway, so its arguments prove nothing
         return wanted.replaced(WhyReplaced.TRIGGERED if triggered else WhyReplaced.TAINTED, [])
-    # An unknown value is the same as no other, because it may turn out different. That is how one
+    # An unknown value counts as changed, because it may turn out different. That is how one
     # replacement sets off the next.
     before, args = prior.attributes, wanted.arguments
     changed = [name for name in sorted(args) if not same(args[name], before.get(name))]
@@ -13200,7 +13215,7 @@ class Needs(NamedTuple):
     rule: str = USER_GONE  # the rule that puts destroys in order
     # These steps do not wait for the objects in ``first`` to be destroyed. For example, a new
     # cluster cannot wait for a Kubernetes namespace to be deleted: deleting it needs the cluster.
-    deaf: AbstractSet[str] = frozenset()
+    exempt: AbstractSet[str] = frozenset()
 
 
 def single_instances(needed: Iterable[Needed]) -> Deps:
@@ -13368,7 +13383,7 @@ class Plan:
         self.timestamp = ""
         self.kept: set[str] = set()  # the nodes that remain after -target or -exclude
         self.deps: Deps = {}  # the graph of the configuration
-        self.configured: Deps = {}  # dependencies between resources, direct or through locals
+        self.resource_deps: Deps = {}  # only between resources, direct or through locals
         self.uses_configured: set[str] = set()  # objects ordered by their configured dependencies
         self.uses_stored: set[str] = set()  # objects ordered by their dependencies in the state
         self.create_before_destroy: set[str] = set()
@@ -13473,15 +13488,18 @@ Read = Callable[[str, str, Instance], Optional[Attributes]]
 
 def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd: str = "",
               files: PlanFiles | None = None) -> Plan:
-    """Return the plan for a configuration. If the plan has ``errors``, it is incomplete.
+    """Return the plan for the blocks of one directory. If the plan has ``errors``, it is incomplete.
 
     ``read`` asks a provider what has become of an object. ``files`` is given only when a saved plan
-    is made again before its apply, and has what that plan has read.
+    is made again before its apply, and has what that plan has read. The plan says what changes,
+    and ``plan_steps`` adds in which order.
     """
     plan = Plan(stack, state, options, cwd, files)
-    evaluates = options.mode != "destroy" or options.refresh and not state.holds_nothing()
-    is_new = files is None  # a saved plan has been validated, by the rules of its own release
-    # 1. The graph comes first, because a loop or a wrong name ends all.
+    # As in the real tools, a destroy evaluates the blocks only as a part of its refresh.
+    evaluates = options.mode != "destroy" or (options.refresh and not state.holds_nothing())
+    is_new = files is None
+    # 1. The graph comes first. The check raises an error for a loop or a wrong name. A saved plan
+    #    has passed it when it was made, and a stricter release must not refuse it now.
     plan.deps, causes = config_graph(stack.config)
     if is_new:
         plan.warnings += check_before_planning(plan, causes, evaluates)
@@ -13489,9 +13507,9 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     move_objects(plan, causes)
     add_deleted_blocks(plan.deps, [*plan.prior.objects, *plan.prior.deposed])
     # 3. The edges tell what -target keeps, and who inherits create_before_destroy.
-    plan.configured = resource_graph(plan.deps)
+    plan.resource_deps = resource_graph(plan.deps)
     plan.kept = kept_nodes(plan)
-    plan.create_before_destroy = effective_cbd(stack, plan.configured, plan.kept)
+    plan.create_before_destroy = effective_cbd(stack, plan.resource_deps, plan.kept)
     # 4. The state catches up with the real objects, and then each block is compared with it.
     failed = refresh(plan, read) if options.refresh else set()
     if evaluates:
@@ -13743,8 +13761,11 @@ def plan_warnings(plan: Plan) -> list[Diagnostic]:
 def effective_cbd(stack: Stack, deps: Deps, kept: set[str] | None = None) -> set[str]:
     """Return the resources that are replaced with create_before_destroy.
 
-    A resource's dependencies inherit the setting, even if they set it to false. Otherwise the
-    steps could form a loop. If ``kept`` is given, read the setting only from those resources.
+    A resource's dependencies inherit the setting, even if they set it to false. Otherwise no order
+    could create the resource first: if b needs a, the old a would go before the new a comes, the
+    new b after that, and the old b last, but also before the old a.
+
+    If ``kept`` is given, read the setting only from those resources.
     """
     asking = {name for name, resource in stack.resources.items() if resource.create_before_destroy}
     if kept is not None:
@@ -13762,7 +13783,7 @@ def kept_nodes(plan: Plan) -> set[str]:
     options = plan.options
     if not plan.partial:
         return set(deps)
-    resources = set(plan.configured)
+    resources = set(plan.resource_deps)
     blocks = [*map(without_keys, options.excludes or options.targets)]
     kept = {node for node in resources if is_part(node, blocks)}
     needed_by = invert(deps)
@@ -13795,6 +13816,8 @@ def refresh(plan: Plan, read: Read) -> set[str]:
 def plan_nodes(plan: Plan, failed: set[str], read: Read) -> None:
     """Plan the kept nodes in dependency order. Skip a node if one of its dependencies failed.
 
+    ``plan_block`` takes each object of a block to ``plan_resource``, and hands the planned
+    attributes to the evaluator. So an unknown attribute reaches the blocks that are planned later.
     The objects of a block that fails or is skipped stay as they are.
     """
     stored = grouped({**plan.prior.objects, **plan.prior.deposed}, without_keys)
@@ -13812,8 +13835,8 @@ def plan_nodes(plan: Plan, failed: set[str], read: Read) -> None:
                 if is_known(output.after) or plan.mode != "refresh-only":
                     plan.outputs.append(output)
             else:
-                plan.settle(node)
-            if node in stored:
+                plan.settle(node)  # a local or a variable only gets its value
+            if node in stored:  # what the state has and the configuration lacks is deleted
                 plan_leftovers(plan, stored[node])
         except MinigraphError as error:
             failed.add(node)
@@ -13872,7 +13895,7 @@ def plan_object(plan: Plan, slot: Slot, cbd: bool) -> None:
     requested = bool(replaces) and is_singled_out(address, replaces)
     change = plan_resource(module, resource, prior, cbd, requested,
                            triggered=is_triggered(slot, prior is None), bound=slot.bound)
-    slot.fill(change.after or {}, change.after_sensitive)
+    slot.fill(change.after or {}, change.after_sensitive)  # from now on, references find these
     module.changes[resource.block.address, key] = change
     if change.verb in ("update", "replace"):
         module.altered.add(resource.block.address)
@@ -14140,7 +14163,7 @@ def needs_in_state(state: State, objects: Iterable[str]) -> Needs:
 
 def needs_in_plan(plan: Plan) -> list[Needs]:
     """Return the blocks that each object needs according to the configuration, and to the state."""
-    configured = plan.configured
+    configured = plan.resource_deps
     if plan.mode == "normal":  # only the state tells what has needed a deleted block
         configured = within(configured, set(plan.stack.resources))
     first = {address: configured[without_keys(address)] for address in plan.uses_configured}
@@ -14184,12 +14207,37 @@ def destroy_node(address: str, deposed: str = "") -> str:
     return f"{address} (destroy deposed {deposed})" if deposed else f"{address} (destroy)"
 
 
+def steps_of(changes: Iterable[Change]) -> list[Step]:
+    """Return the steps that carry out the changes. A replacement needs two steps.
+
+    ``plan_steps`` hands them to ``apply_graph``, which puts them in order.
+    """
+    steps = []
+    for change in changes:
+        address = change.address
+        deposed = change.deposed
+        if change.verb in ("create", "update", "replace", "read"):
+            steps.append(Step(address, address, change=change))
+        if change.verb in ("delete", "replace"):
+            late = change.create_before_destroy or bool(deposed)
+            steps.append(Step(destroy_node(address, deposed), address, destroys=True, late=late,
+                              deposed=deposed, change=change))
+    return steps
+
+
 def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs]) -> StepGraph:
     """Return what each step waits for, following Terraform's ordering rules.
 
-    Creates and updates follow ``configured``, the graph of the configuration. Destroys follow
-    ``sources``, which include the state, because an old object may no longer be configured. Rule 8
-    is in ``between_providers``. If the rules form a loop, ``break_loops`` removes it later.
+    Creates and updates follow ``configured``, the graph of the configuration. Destroys follow the
+    ``sources`` backwards. There are two: what each object needs by the configuration, and what it
+    needed by the state, since an old object may no longer be configured.
+
+    Rules 1 to 3 and 6 are the idea, and 4 and 5 keep new objects away from old ones. Rule 7, rule 8
+    in ``between_providers`` and the ``exempt`` steps serve only the plans of real tools.
+
+    The two sources may disagree, as when a needed b and now b needs a. Then the steps form a loop
+    although the configuration has none. The real tools stop there. ``break_loops`` instead gives up
+    the weakest wait, and tells the user.
     """
     graph = StepGraph(dict(configured), {step.name: step for step in steps}, {}, [])
     applies = [step for step in steps if not step.destroys]
@@ -14202,20 +14250,22 @@ def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs
     for step in applies:
         graph.wait(step, configured.get(step.name, ()), NEED_READY)
 
-    # 2. An object is destroyed after everything that needs it.
+    # 2. Destroys run the other way round: if b needs a, "a (destroy)" waits for "b (destroy)".
     for needs in sources:
-        wait_for_users(graph, destroys, destroys, needs, needs.rule)
+        wait_for_users(graph, waiting=destroys, steps=destroys, needs=needs, rule=needs.rule)
 
     # 3. In a replacement, the old object is destroyed before the new one is created.
     for step in early:
         if step.address in made:
             graph.wait(made[step.address], [step.name], OLD_FIRST)
 
-    # 4. Creating or updating an object waits for any destroys among its dependencies.
+    # 4. If b needs a, or did, then a new or updated b waits for "a (destroy)". So b never points
+    #    at an object that is about to go.
     for needs in sources:
         wait_for_needs(graph, applies, early, needs, NEED_GONE)
 
-    # 5. Creating or updating an object waits for any destroys among its dependents.
+    # 5. If b needs a, or did, then a new or updated a waits for "b (destroy)". So a does not change
+    #    while the old b still uses it.
     for needs in sources:
         wait_for_users(graph, applies, early, needs, USER_GONE_FIRST)
 
@@ -14224,8 +14274,8 @@ def apply_graph(steps: Sequence[Step], configured: Deps, sources: Sequence[Needs
         if step.address in made:
             graph.wait(step, [step.address], USERS_MOVED if step.deposed else NEW_FIRST)
     for needs in sources:
-        heard = [step for step in applies if step.name not in needs.deaf]
-        wait_for_needs(graph, late, heard, needs, NEEDS_SETTLED)
+        not_exempt = [step for step in applies if step.name not in needs.exempt]
+        wait_for_needs(graph, late, not_exempt, needs, NEEDS_SETTLED)
         wait_for_users(graph, late, applies, needs, USERS_MOVED)
 
     # 7. A provider destroys objects only after the dependencies of its configuration are ready.
@@ -14243,7 +14293,9 @@ def joined(graph: StepGraph) -> StepGraph:
 
 
 # Listing every indirect dependency in a chain of 100,000 objects would take 5 billion edges. So
-# each object gets a no-op helper node that represents the rest of the chain.
+# each object gets a no-op helper node that represents the rest of the chain. If c needs b and b
+# needs a, a step that waits for all users of a waits for the step of b and for the helper of b, and
+# that helper waits for the step of c.
 
 
 def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[Step], needs: Needs,
@@ -14258,7 +14310,7 @@ def wait_for_users(graph: StepGraph, waiting: Sequence[Step], steps: Sequence[St
     if needs.onward:
         pass_on(graph, found, needs.onward, f"{rule}, users, {needs.name}")
     for step in waiting:
-        if step.name not in needs.deaf:
+        if step.name not in needs.exempt:
             graph.wait(step, found.get(step.address, ()), rule)
 
 
@@ -14311,15 +14363,15 @@ def between_providers(steps: Sequence[Step], configured: Deps,
     return parted(sources, steps, before)
 
 
-def parted(sources: Sequence[Needs], steps: Sequence[Step], deaf: Deps) -> list[Needs]:
-    """Split each source by provider. Steps in ``deaf[p]`` don't wait for provider p's destroys."""
+def parted(sources: Sequence[Needs], steps: Sequence[Step], exempt: Deps) -> list[Needs]:
+    """Split each source by provider. Steps in ``exempt[p]`` don't wait for provider p's destroys."""
     found = []
     for needs in sources:
         rest = dict(needs.first)
-        for node, names in deaf.items():
+        for node, names in exempt.items():
             own = {step.address for step in steps if step.settings == node} & rest.keys()
             first = {address: rest.pop(address) for address in own}
-            found.append(needs._replace(name=f"{needs.name}, {node}", first=first, deaf=names))
+            found.append(needs._replace(name=f"{needs.name}, {node}", first=first, exempt=names))
         found.append(needs._replace(first=rest))
     return found
 
@@ -14352,21 +14404,6 @@ def give_way(waits: Deps, loop: set[str], passing: Deps) -> set[Edge]:
         waits[name] = (waits[name] | behind) - loop
         given_up |= {(name, other) for other in behind & loop - {name}}
     return given_up
-
-
-def steps_of(changes: Iterable[Change]) -> list[Step]:
-    """Return the steps that carry out the changes. A replacement needs two steps."""
-    steps = []
-    for change in changes:
-        address = change.address
-        deposed = change.deposed
-        if change.verb in ("create", "update", "replace", "read"):
-            steps.append(Step(address, address, change=change))
-        if change.verb in ("delete", "replace"):
-            late = change.create_before_destroy or bool(deposed)
-            name = destroy_node(address, deposed)
-            steps.append(Step(name, address, True, late, deposed, change=change))
-    return steps
 
 
 def without_idle_values(deps: Deps) -> Deps:
@@ -15177,11 +15214,11 @@ def provider_source(recorded: str) -> str:
 
 def recorded_dependencies(plan: Plan, state: State) -> dict[str, tuple[str, ...]]:
     """Return each resource's dependencies. Omit indirect ones if RECORDED_LIMIT is exceeded."""
-    needs = closure(plan.configured, RECORDED_LIMIT)
+    needs = closure(plan.resource_deps, RECORDED_LIMIT)
     state.direct = needs is None
     if needs is not None:
         return needs
-    direct = transitive_reduction(plan.configured)
+    direct = transitive_reduction(plan.resource_deps)
     return {address: tuple(sorted(found)) for address, found in direct.items()}
 
 
@@ -15220,7 +15257,12 @@ OWNERS_ADDED = {"create": 1, "delete": -1}  # what a step does to the number of 
 
 
 class Apply:
-    """Applies a plan by passing each step through ``prepare``, ``work`` and ``finish``."""
+    """Applies a plan: ``run`` lets ``walk`` take each step through three methods.
+
+    ``prepare`` plans the object again, now that its values are known, and notes the start in the
+    journal. ``work`` calls the provider. ``finish`` puts the result into the state. These four come
+    first, and the other methods serve them.
+    """
 
     def __init__(self, plan: Plan, file: StateFile, runtime: Runtime, emit: Emit, stop: Stop,
                  backup: str = "") -> None:
@@ -15246,31 +15288,6 @@ class Apply:
         self.journal: Journal | None = None
         self.broken: OSError | None = None  # why the journal or the state could not be written
 
-    @cached_property
-    def creating_first(self) -> set[str]:
-        """The steps whose objects get create_before_destroy in the state.
-
-        In OpenTofu, a new or updated object inherits that only from another step of the same run.
-        To check the conditions of an object that stays is such a step too.
-        """
-        plan = self.plan
-        steps = self.graph.steps
-        checked = [node for node, resource in plan.stack.resources.items()
-                   if resource.create_before_destroy and has_conditions(resource.block)]
-        staying = {*map(without_keys, plan.slots.keys() - steps.keys())} if checked else set()
-        needed = reachable(plan.configured, *staying.intersection(checked))
-        asking = {name for name, step in steps.items() if not step.destroys and (
-            plan.slots[name].resource.create_before_destroy or without_keys(name) in needed
-            or step.change.verb == "replace" and step.change.create_before_destroy)}
-        destroys = {name for name, step in steps.items() if step.destroys}
-        return asking | reachable(self.graph.deps, *asking,
-                                  through=lambda node: node not in destroys)
-
-    @cached_property
-    def needed_by(self) -> Deps:
-        """What waits for each step, for the status line."""
-        return invert(self.graph.deps)
-
     def run(self, parallelism: int) -> "Apply":
         """Carry out the steps, noting each in the journal, and then write the state file."""
         self.begin()
@@ -15288,80 +15305,11 @@ class Apply:
         self.errors = placed([*self.explained(), *self.errors], self.plan.stack.config.sources)
         return self
 
-    def begin(self) -> None:
-        """Do in the state what needs no step, and let go of all that the plan did not know."""
-        plan = self.plan
-        for _, _, instance in self.state.every_object():
-            self.own(instance, 1)
-        if plan.locked_host:
-            use_registry(self.state, plan.locked_host)
-        if plan.mode == "normal":
-            self.needs = recorded_dependencies(plan, self.state)
-            for change in plan.changes:
-                if change.verb == "noop":
-                    self.keep(change.address, self.needs[without_keys(change.address)])
-                elif change.verb == "forget":
-                    self.state.take(change.address, change.deposed)
-        elif plan.mode == "destroy" and plan.partial:  # its refresh notes create_before_destroy
-            for address in plan.uses_configured & self.state.objects.keys():
-                self.keep(address, self.state.objects[address].dependencies)
-        written = [(change.after or {}).get("filename") for change in plan.changed()]
-        plan.files.begin_apply(name for name in written if isinstance(name, str))
-        plan.evaluator.work.forget_unknowns()
-        plan.budget = plan.evaluator.work.steps = math.inf  # no limit may stop an apply halfway
-
-    def open_journal(self) -> None:
-        """Start the journal. Its entries have the new addresses, so all moves are saved first."""
-        try:
-            if self.plan.moves:
-                write_safely(self.file, self.state, self.backup)
-                self.stored = self.state.copy()
-                self.backup = ""  # it keeps the state from before the moves
-            self.journal = Journal(self.file)
-        except OSError as error:
-            raise StateError(
-                "The journal cannot be written",
-                f"{beside(self.file.path, 'journal')}: {reason_of(error)}. No object was"
-                " changed, because crash recovery is impossible without a journal.") from None
-
-    def keep(self, address: str, needs: Sequence[str]) -> None:
-        """Record an object's dependencies and create_before_destroy, and change nothing else."""
-        old = self.state.objects[address]
-        creates_first = without_keys(address) in self.plan.create_before_destroy
-        new = old._replace(dependencies=tuple(needs), create_before_destroy=creates_first)
-        if new != old:
-            self.state.put(new, address)
-
-    @cached_property
-    def deleted_blocks(self) -> set[str]:
-        """The blocks that only the state has, except for those whose objects are forgotten."""
-        plan = self.plan
-        forgotten = {without_keys(each.address) for each in plan.changes if each.verb == "forget"}
-        return plan.configured.keys() - plan.stack.resources.keys() - forgotten
-
-    def lasting_needs(self, node: str) -> tuple[str, ...]:
-        """Return what a new or updated object needs. That is no block which this run deletes."""
-        deleted = self.deleted_blocks
-        needs = self.needs[node]
-        return tuple(filterfalse(deleted.__contains__, needs)) if deleted else needs
-
-    def weigh(self, node: str) -> float:
-        """Estimate a step's duration in seconds: its sleep time, if known, plus a millisecond."""
-        step = self.graph.steps.get(node)
-        if not step:
-            return 0.0
-        duration = (step.change.before.get("destroy_duration") if step.destroys
-                    else step.change.after.get("create_duration"))
-        try:
-            return 0.001 + parse_duration(str(duration))
-        except ValueError:  # there is no duration, or it is not known yet
-            return 0.001
-
     def prepare(self, node: str) -> bool:
         """Log and report the start of a step. Return False if the step has nothing to do."""
         step = self.graph.steps.get(node)
         if not step:
-            self.settle_locals(node)
+            self.settle_without_step(node)
             return False
         task = self.destroy_task(step) if step.destroys else self.apply_task(step)
         if not task:
@@ -15370,37 +15318,53 @@ class Apply:
         if self.broken:
             raise self.broken
         record(self.state, task.entry)
-        others = self.own(task.instance, OWNERS_ADDED.get(task.entry.verb, 0))
+        others = self.count_file_owner(task.instance, OWNERS_ADDED.get(task.entry.verb, 0))
         self.tasks[node] = task._replace(shared=others > 0, started=self.clock())
         self.emit("apply_start", entry=task.entry, attributes=shown_attributes(task.instance))
         return True
 
-    def own(self, instance: Instance, number: int) -> int:
-        """Adjust the owner count of the object's file. Return the number of other owners."""
-        if instance.type in DATA_SCHEMAS:
-            return 0
-        path = os.path.normpath(instance.attributes.get("filename") or "")
-        before = self.owners.get(path, 0)
-        self.owners[path] = before + number
-        return min(before, before + number)
+    def work(self, node: str) -> Attributes | None:
+        """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
+        entry, instance, shared, *_ = self.tasks[node]
+        provider = provider_for(instance.type)
+        runtime = self.runtime._replace(shared=shared)
+        if entry.verb == "read":
+            return provider.read(instance.attributes, runtime)
+        if entry.verb == "create":
+            return provider.create(instance.attributes, runtime)
+        if entry.verb == "update":
+            return updated(provider, self.state.objects[entry.address], instance, runtime)
+        provider.delete(instance.attributes, runtime)
+        return None
 
-    def note(self, entry: Entry) -> None:
-        """Write an entry to the journal; if that fails, no further step starts."""
-        try:
-            if self.journal and not self.broken:
-                self.journal.append(entry)
-        except OSError as error:
-            self.broken = error
+    def finish(self, node: str, outcome: Attributes | None,
+               error: BaseException | None) -> None:
+        """Record in the state and in the journal how a step ended, and tell the user.
 
-    def destroy_task(self, step: Step) -> Task:
-        """Return the task of a destroy step."""
-        key = self.key_of(step)
-        entry = Entry("start", step.name, step.address, "delete", key)
-        return Task(entry, self.state.objects_of(step.address)[key])
-
-    def key_of(self, step: Step) -> str:
-        """Return the deposed key of the object that a step destroys, or "" if there is none."""
-        return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
+        A failed step leaves the state unchanged, but any object it created is saved as tainted.
+        If a postcondition is false, the object stays, and this raises the error.
+        """
+        task = self.tasks.pop(node)
+        instance = task.instance
+        hide_secrets(error, instance)
+        entry = task.entry._replace(did="fail" if error else "end", instance=None)
+        if isinstance(error, StepError) and error.attributes:
+            entry = entry._replace(
+                instance=instance._replace(attributes=error.attributes, tainted=True))
+        elif outcome:
+            instance = instance._replace(attributes=outcome)
+            entry = entry._replace(instance=instance)
+            self.plan.slots[entry.address].fill(outcome, instance.sensitive)
+        elif error:  # undo what ``prepare`` did to the count of owners
+            self.count_file_owner(instance, -OWNERS_ADDED.get(entry.verb, 0))
+        record(self.state, entry)
+        self.note(entry)
+        if error is None:
+            self.counts[entry.verb] += 1
+        self.emit("apply_errored" if error else "apply_complete", entry=entry,
+                  attributes=shown_attributes(instance), elapsed=int(self.clock() - task.started))
+        if outcome:
+            self.plan.slots[entry.address].check("postcondition")
 
     def final_change(self, step: Step, prior: Instance | None) -> Change:
         """Plan an object again, now that all it needs is there. What the plan showed must hold."""
@@ -15448,14 +15412,136 @@ class Apply:
             sensitive=change.after_sensitive, extra=prior.extra if prior else None,
             provider=old.provider if old else provider_address(change.type, self.plan.host))
         entry = Entry("start", step.name, address, verb)
-        if old and verb == "create":
+        if old and verb == "create":  # the old object is deposed: a key keeps it until its destroy
             key = self.new_keys[address] = os.urandom(4).hex()
             entry = entry._replace(depose=key)
         if type(provider_for(change.type)).recover is not Provider.recover:
             entry = entry._replace(instance=instance)  # ``recover`` needs the planned object
         return Task(entry, instance)
 
-    def settle_locals(self, address: str) -> None:
+    def destroy_task(self, step: Step) -> Task:
+        """Return the task of a destroy step."""
+        key = self.key_of(step)
+        entry = Entry("start", step.name, step.address, "delete", key)
+        return Task(entry, self.state.objects_of(step.address)[key])
+
+    @cached_property
+    def creating_first(self) -> set[str]:
+        """The steps whose objects get create_before_destroy in the state.
+
+        ``effective_cbd`` decides the order of the steps, but the state records less. In OpenTofu, a
+        new or updated object inherits the setting only from a resource that has a step in this run.
+        An unchanged resource has one if it has a precondition or a postcondition to check.
+        """
+        plan = self.plan
+        steps = self.graph.steps
+        checked = [node for node, resource in plan.stack.resources.items()
+                   if resource.create_before_destroy and has_conditions(resource.block)]
+        staying = {*map(without_keys, plan.slots.keys() - steps.keys())} if checked else set()
+        needed = reachable(plan.resource_deps, *staying.intersection(checked))
+        asking = {name for name, step in steps.items() if not step.destroys and (
+            plan.slots[name].resource.create_before_destroy or without_keys(name) in needed
+            or step.change.verb == "replace" and step.change.create_before_destroy)}
+        destroys = {name for name, step in steps.items() if step.destroys}
+        return asking | reachable(self.graph.deps, *asking,
+                                  through=lambda node: node not in destroys)
+
+    @cached_property
+    def needed_by(self) -> Deps:
+        """What waits for each step, for the status line."""
+        return invert(self.graph.deps)
+
+    def begin(self) -> None:
+        """Do in the state what needs no step, and have the unknown values computed anew."""
+        plan = self.plan
+        for _, _, instance in self.state.every_object():
+            self.count_file_owner(instance, 1)
+        if plan.locked_host:
+            use_registry(self.state, plan.locked_host)
+        if plan.mode == "normal":
+            self.needs = recorded_dependencies(plan, self.state)
+            for change in plan.changes:
+                if change.verb == "noop":
+                    self.keep(change.address, self.needs[without_keys(change.address)])
+                elif change.verb == "forget":
+                    self.state.take(change.address, change.deposed)
+        elif plan.mode == "destroy" and plan.partial:  # its refresh notes create_before_destroy
+            for address in plan.uses_configured & self.state.objects.keys():
+                self.keep(address, self.state.objects[address].dependencies)
+        written = [(change.after or {}).get("filename") for change in plan.changed()]
+        plan.files.begin_apply(name for name in written if isinstance(name, str))
+        plan.evaluator.work.forget_unknowns()
+        plan.budget = plan.evaluator.work.steps = math.inf  # no limit may stop an apply halfway
+
+    def open_journal(self) -> None:
+        """Start the journal. Its entries have the new addresses, so all moves are saved first."""
+        try:
+            if self.plan.moves:
+                write_safely(self.file, self.state, self.backup)
+                self.stored = self.state.copy()
+                self.backup = ""  # it keeps the state from before the moves
+            self.journal = Journal(self.file)
+        except OSError as error:
+            raise StateError(
+                "The journal cannot be written",
+                f"{beside(self.file.path, 'journal')}: {reason_of(error)}. No object was"
+                " changed, because crash recovery is impossible without a journal.") from None
+
+    def keep(self, address: str, needs: Sequence[str]) -> None:
+        """Record an object's dependencies and create_before_destroy, and change nothing else."""
+        old = self.state.objects[address]
+        creates_first = without_keys(address) in self.plan.create_before_destroy
+        new = old._replace(dependencies=tuple(needs), create_before_destroy=creates_first)
+        if new != old:
+            self.state.put(new, address)
+
+    @cached_property
+    def deleted_blocks(self) -> set[str]:
+        """The blocks that only the state has, except for those whose objects are forgotten."""
+        plan = self.plan
+        forgotten = {without_keys(each.address) for each in plan.changes if each.verb == "forget"}
+        return plan.resource_deps.keys() - plan.stack.resources.keys() - forgotten
+
+    def lasting_needs(self, node: str) -> tuple[str, ...]:
+        """Return what a new or updated object needs, without the blocks that this run deletes."""
+        deleted = self.deleted_blocks
+        needs = self.needs[node]
+        return tuple(filterfalse(deleted.__contains__, needs)) if deleted else needs
+
+    def weigh(self, node: str) -> float:
+        """Estimate a step's duration in seconds: its sleep time, if known, plus a millisecond."""
+        step = self.graph.steps.get(node)
+        if not step:
+            return 0.0
+        duration = (step.change.before.get("destroy_duration") if step.destroys
+                    else step.change.after.get("create_duration"))
+        try:
+            return 0.001 + parse_duration(str(duration))
+        except ValueError:  # there is no duration, or it is not known yet
+            return 0.001
+
+    def count_file_owner(self, instance: Instance, number: int) -> int:
+        """Adjust the owner count of the object's file. Return the number of other owners."""
+        if instance.type in DATA_SCHEMAS:
+            return 0
+        path = os.path.normpath(instance.attributes.get("filename") or "")
+        before = self.owners.get(path, 0)
+        self.owners[path] = before + number
+        return min(before, before + number)
+
+    def note(self, entry: Entry) -> None:
+        """Write an entry to the journal; if that fails, no further step starts."""
+        try:
+            if self.journal and not self.broken:
+                self.journal.append(entry)
+        except OSError as error:
+            self.broken = error
+
+    def key_of(self, step: Step) -> str:
+        """Return the deposed key of the object that a step destroys, or "" if there is none."""
+        return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
+
+    def settle_without_step(self, address: str) -> None:
         """Evaluate a node that has no step: a value, or the conditions of objects that stay."""
         plan = self.plan
         self.settled.add(address)
@@ -15467,49 +15553,6 @@ class Apply:
                 change = module.changes.get((resource.block.address, key))
                 if change and change.verb == "noop":
                     plan.slots[change.address].check(*CONDITIONS)
-
-    def work(self, node: str) -> Attributes | None:
-        """Call the provider. This runs in a worker thread, unless the provider is ``instant``."""
-        entry, instance, shared, *_ = self.tasks[node]
-        provider = provider_for(instance.type)
-        runtime = self.runtime._replace(shared=shared)
-        if entry.verb == "read":
-            return provider.read(instance.attributes, runtime)
-        if entry.verb == "create":
-            return provider.create(instance.attributes, runtime)
-        if entry.verb == "update":
-            return updated(provider, self.state.objects[entry.address], instance, runtime)
-        provider.delete(instance.attributes, runtime)
-        return None
-
-    def finish(self, node: str, outcome: Attributes | None,
-               error: BaseException | None) -> None:
-        """Record in the state and in the journal how a step ended, and tell the user.
-
-        A failed step leaves the state unchanged, but any object it created is saved as tainted.
-        If a postcondition is false, the object stays, and this raises the error.
-        """
-        task = self.tasks.pop(node)
-        instance = task.instance
-        hide_secrets(error, instance)
-        entry = task.entry._replace(did="fail" if error else "end", instance=None)
-        if isinstance(error, StepError) and error.attributes:
-            entry = entry._replace(
-                instance=instance._replace(attributes=error.attributes, tainted=True))
-        elif outcome:
-            instance = instance._replace(attributes=outcome)
-            entry = entry._replace(instance=instance)
-            self.plan.slots[entry.address].fill(outcome, instance.sensitive)
-        elif error:  # undo what ``prepare`` did to the count of owners
-            self.own(instance, -OWNERS_ADDED.get(entry.verb, 0))
-        record(self.state, entry)
-        self.note(entry)
-        if error is None:
-            self.counts[entry.verb] += 1
-        self.emit("apply_errored" if error else "apply_complete", entry=entry,
-                  attributes=shown_attributes(instance), elapsed=int(self.clock() - task.started))
-        if outcome:
-            self.plan.slots[entry.address].check("postcondition")
 
     def tick(self) -> None:
         """Report each running step every ten seconds, and sync the journal now and then."""
@@ -15536,7 +15579,7 @@ class Apply:
         if plan.mode == "normal":
             for node in topological_order(within(plan.deps, rest)):
                 try:
-                    self.settle_locals(node)  # no step has needed it, but it may have an error
+                    self.settle_without_step(node)  # nothing has needed it, but it may have an error
                 except MinigraphError as error:
                     self.errors += error.diagnostics
         for change in plan.outputs:

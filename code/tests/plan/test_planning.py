@@ -38,7 +38,7 @@ def applied(content: Any) -> State:
     if plan.errors:
         raise AssertionError(plan.errors)
     state = State("l", 1)
-    needs = {address: main.reachable(plan.configured, address) for address in plan.configured}
+    needs = {address: main.reachable(plan.resource_deps, address) for address in plan.resource_deps}
     evaluator = main.Evaluator()
     for address in main.topological_order(plan.deps):
         if address in plan.stack.resources:

@@ -147,6 +147,15 @@ class TheFirstPart(unittest.TestCase):
             part["waves"]({**deps, "c": {"a"}})
 
 
+class TheReadingPath(unittest.TestCase):
+
+    def test_each_of_its_names_is_defined_in_the_part_that_it_gives(self) -> None:
+        listed = dict(re.findall(r"^  (\w+) {2,}([A-Z]+) {2,}[a-z]", ast.get_docstring(TREE) or "", re.MULTILINE))
+        parts = {node.name: part_at(node.lineno) for node in TREE.body if getattr(node, "name", "") in listed}
+        self.assertIn("plan_nodes", listed)
+        self.assertEqual(listed, parts)
+
+
 class AsAScript(unittest.TestCase):
 
     def test_the_command_runs_only_after_the_table_of_types_is_defined(self) -> None:
