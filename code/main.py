@@ -6197,8 +6197,11 @@ class Work:
         """Measure a value, or raise LimitReached. Each collection is gone through only once."""
         if isinstance(value, Sensitive):
             return self.contents(value.value)._replace(secret=True)
+        if isinstance(value, str):
+            check_size(len(value))
+            return Contents(len(value), False)
         if not isinstance(value, COLLECTIONS):
-            return Contents(len(value) if isinstance(value, str) else 0, isinstance(value, Unknown))
+            return Contents(0, isinstance(value, Unknown))
         if id(value) not in self.measured:
             size = ELEMENT_SIZE * len(value)
             unknown = False
@@ -6454,6 +6457,8 @@ class Evaluator:
         inner = value.value if isinstance(value, Sensitive) else value
         if isinstance(inner, COLLECTIONS):
             work.contents(inner)
+        elif type(inner) is str:
+            check_size(len(inner))
         elif type(inner) is Unknown and not (inner.origin.resource or inner.exists):
             work.doubts += 1
         is_secret = work.saw_secret
@@ -7078,6 +7083,7 @@ NOT_GIVEN = "has no value: pass it with -var or -var-file"
 NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
 NO_WORKSPACE = Origin("terraform.workspace",
                       "is known only if you select a workspace or set TF_WORKSPACE")
+WORKSPACE_REFERENCE = lazy_pattern(r"(terraform|tofu)\s*\.\s*workspace\b")
 LOCK_FILE = ".terraform.lock.hcl"
 NO_FILE = os.devnull  # as a -var-file, this name chooses none of the files
 GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
@@ -7348,6 +7354,11 @@ class Inputs:
         spot = spot_inside(given.file, (name, *steps))
         line = place_of(spot, self.sources[given.source]).line
         return f"{viewpoint().shown(self.directory, given.source)}:{line}"
+
+
+def names_workspace(texts: Iterable[str]) -> bool:
+    """Return whether one of some texts refers to the name of the workspace."""
+    return any(WORKSPACE_REFERENCE.search(text) for text in texts if "workspace" in text)
 
 
 def selected_workspace(directory: str, disk: Disk = DISK) -> str:
@@ -8033,6 +8044,7 @@ class ModuleInstance(Evaluator):
                             Recipe("input", behind))
         if not is_set(block, "nullable", True) and value is not default:
             value = or_default(value, default)
+        self.work.contents(value)  # a given value has the same limit as a computed one
         return self.work.converted(value, declared_type(str(block.body.get("type", "any"))))
 
     def has_default(self, block: Block) -> bool:
@@ -19475,7 +19487,11 @@ def outcome_in(root: ModuleInstance, address: Address, start: Lead | None) -> st
 
 
 class Trial:
-    """Tells whether some edits matter to a change, by making only them and by taking them back."""
+    """Tells whether some edits matter to a change, by making only them and by taking them back.
+
+    It exchanges known values between two revisions, to find the cause of one change in a plan.
+    ``EditProbe`` asks whether a run meets an edit at all, and so exchanges what is written.
+    """
 
     def __init__(self, facts: PlanFacts, old: ModuleInstance, edits: list[Edit]) -> None:
         self.sides = old, facts.root
@@ -21552,7 +21568,7 @@ def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -
     supposed = {path[0] for path in new.inputs.supposition.paths}
     edited |= supposed & now.keys()
     if NO_WORKSPACE.name in supposed:
-        edited.update(node for node, texts in now.items() if ".workspace" in "".join(texts))
+        edited.update(node for node, texts in now.items() if names_workspace(texts))
     if has_new_data:
         edited.update(node for node, texts in now.items()
                       if any(has_match(FILE_CALL, text) for text in texts))
@@ -22478,22 +22494,22 @@ def validation_errors(config: Config) -> list[Diagnostic]:
 
 
 def errors_on_any_state(config: Config) -> list[Diagnostic]:
-    """Return what stops each plan of a stack, whatever its state holds and its defaults become."""
+    """Return what stops each plan of a stack, whatever its state holds and its defaults become.
+
+    Raises LimitReached if the stack is too large to tell.
+    """
     if errors := validation_errors(config):
         return errors
     if config.incomplete or find_cycle(certain(*shared_graph(config))):
         return []
     nothing = load_config(config.inputs.directory, {"": {}})
     opened = any_values(left_at_default(root_instance(config)))
-    try:
-        forecast = Forecast(nothing, config, [nothing.inputs, with_values(config.inputs, opened)],
-                            ANY_TOOL)
-        forecast.try_affected_values()
-        for block in forecast.blocks:
-            bodies_of(forecast.new, block)  # a count or a for_each can fail too
-        return placed(errors_of_forecast(forecast) + errors_for_any_inputs(forecast), config.sources)
-    except LimitReached:
-        return []
+    forecast = Forecast(nothing, config, [nothing.inputs, with_values(config.inputs, opened)],
+                        ANY_TOOL)
+    forecast.try_affected_values()
+    for block in forecast.blocks:
+        bodies_of(forecast.new, block)  # a count or a for_each can fail too
+    return placed(errors_of_forecast(forecast) + errors_for_any_inputs(forecast), config.sources)
 
 
 def unintended_losses(plan: RealPlan, config: Config) -> list[Planned]:
@@ -26371,7 +26387,13 @@ def unsilenced(comments: IgnoreComments, findings: Sequence[Finding]) -> list[Fi
 def review_as_it_is(config: Config) -> Reviewed:
     """Return the review of some files apart from any change, without what a comment silences."""
     result = review_config(config)
-    errors = [each for each in errors_on_any_state(config) if each not in result.problems]
+    try:
+        errors = [each for each in errors_on_any_state(config) if each not in result.problems]
+    except LimitReached as limit:
+        errors = []
+        result = result._replace(problems=[*result.problems, Diagnostic(
+            "The search for errors has stopped at a limit",
+            f"{limit.diagnostics[0].detail} A real plan may show more.", severity="warning")])
     return result._replace(findings=[*unsilenced(IgnoreComments(config), result.findings),
                                      *(finding_from(each, "invalid") for each in errors)])
 
@@ -28644,6 +28666,10 @@ class Snapshot:
                       if child and child not in found]
         return found
 
+    def uses_workspace(self, stack: str) -> bool:
+        """Return whether a stack, or a local module that it calls, refers to its workspace."""
+        return names_workspace(each.own_text for each in self.modules_in(self.config_of(stack)))
+
     @cached_for_one_command
     def config_of(self, stack: str) -> Config:
         """Return a stack's root module, with the files that Terragrunt adds to it."""
@@ -29037,10 +29063,7 @@ def wiring_of(tree: Snapshot) -> Wiring:
 
 def repeated_stacks(tree: Snapshot) -> list[str]:
     """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
-    by_workspace = {os.path.dirname(file) for file, text in tree.files.sources.items()
-                    if "terraform.workspace" in text}
-    return sorted(tree.name(stack) for stack, module in tree.stacks.items()
-                  if tree.name(module or stack) in by_workspace
+    return sorted(tree.name(stack) for stack in tree.stacks if tree.uses_workspace(stack)
                   or len(tree.layout.variable_files.get(stack, ())) > 1)
 
 
@@ -30193,8 +30216,11 @@ class RunSide(NamedTuple):
 
     @property
     def uses_workspaces(self) -> bool:
-        """Whether there is a sign that its stack has a state for each of several workspaces."""
-        return ".workspace" in self.tree.config_of(self.stack).own_text or any(
+        """Whether there is a sign that its stack has a state for each of several workspaces.
+
+        A module is no such sign, as it may name the workspace for the sake of other callers.
+        """
+        return names_workspace([self.tree.config_of(self.stack).own_text]) or any(
             "workspace" in block.body for block in self.tree.own_settings.blocks_for(self.stack))
 
     @property
@@ -30824,7 +30850,7 @@ def in_workspace(config: Config, workspace: str) -> ModuleInstance:
 def workspace_tables(config: Config) -> TableKeys:
     """Return the keys of each table or folder that is looked up by the name of the workspace."""
     found = TableKeys(set(), set())
-    if config.inputs.workspace or not any(".workspace" in text for text in config.sources.values()):
+    if config.inputs.workspace or not names_workspace(config.sources.values()):
         return found
     for module in root_instance(config).inwards():
         for block in module.config.blocks.values():
@@ -34271,7 +34297,7 @@ class PipelineEdits:
                     for whole, name in re.findall(r'get_env\(\s*"((?:TF_VAR_)?(\w+))"',
                                                   file.settings.text):
                         found.setdefault(name.lower(), []).append((stack, (f"${whole}",)))
-            if any(".workspace" in each.own_text for each in self.new.modules_in(config)):
+            if self.new.uses_workspace(stack):
                 found.setdefault("tf_workspace", []).append((stack, (NO_WORKSPACE.name,)))
         return found
 
@@ -34936,7 +34962,7 @@ def environments_of(binder: Binder, stack: str) -> list[EnvironmentPair]:
     if unit and not any("get_env" in file.settings.text for file in unit.every_file):
         unit = None
     with suppress(ConfigError):  # whoever loads the stack will show the error
-        if any(".workspace" in each.own_text for each in tree.modules_in(tree.config_of(stack))):
+        if tree.uses_workspace(stack):
             configs = [tree.load(stack, each.latest, with_references=False) for each in found]
             found = [each for pair, config in zip(found, configs)
                      for each in in_workspaces(pair, config, config, listed.presence)]

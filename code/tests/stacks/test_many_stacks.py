@@ -157,6 +157,12 @@ class KeysTell(Many):
         self.assertIn("These stacks appear once, not once per workspace or variable file:\n    app\n",
                       self.run_main("order").err)
 
+    def test_a_stack_uses_its_workspace_also_if_only_a_module_of_it_does(self) -> None:
+        self.drawn({"a/a.tf": keeps("a", 'module "m" {\n  source = "../modules/m"\n}\n'),
+                    "modules/m/a.tf": "locals {\n  name = tofu.workspace\n}\n",
+                    "b/a.tf": keeps("b", 'variable "workspace" {}\nlocals {\n  name = var.workspace\n}\n')})
+        self.assertIn("or variable file:\n    a\n", self.run_main("order").err)
+
     def test_who_reads_its_own_state_does_not_wait_for_itself(self) -> None:
         self.assertEqual("", self.drawn({"vpc/a.tf": keeps("v", reads('"v"'))}))
 

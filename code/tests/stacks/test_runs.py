@@ -80,6 +80,12 @@ class TwoRunsOnOneState(Checked):
         self.says(self.rules({"main.tf": block("terraform", block('backend "s3"', 'bucket = "b"')) + network(1),
                               "a/backend.hcl": 'key = "a"', "b/backend.hcl": '«¦key = "a"»'}), "shared-state")
 
+    def test_only_the_name_of_the_workspace_is_a_sign_that_a_copy_has_other_states(self):
+        def rules(value):
+            text = backend("k") + network(1) + block("locals", f"name = {value}", "team = { workspace = 1 }")
+            return self.rules({"a/main.tf": text, "b/main.tf": f"«¦{text}»"})
+        self.assertEqual(["", "shared-state"], [rules("terraform.workspace"), rules("local.team.workspace")])
+
     def test_and_for_a_copied_file_of_variables_that_chooses_the_state(self):
         texts = {"main.tf": backend("${var.key}") + block('variable "key"') + network(1), "prod.tfvars": 'key = "prod"'}
         self.assertEqual(["shared-state", ""],

@@ -4,6 +4,7 @@ from __future__ import annotations
 import os
 from unittest import mock
 
+import main
 from native import block
 from tables import Values
 
@@ -29,6 +30,31 @@ class TheSizeOfAValue(Values):
             length(replace("aa", "/a/", format("%501s", "")))  ->  too large
             length(replace(format("%600s", "a"), "/a/", "$0$0"))  ->  too large
             length(formatlist("%600s", [1, 2]))  ->  too large""")
+
+    def test_a_text_that_is_written_or_given_has_the_same_limit(self):
+        fits, too_long = "a" * 1000, "a" * 1001
+        self.scope += block("locals", f'long = "{too_long}"') + "".join(
+            block(f'variable "{name}"', f'default = "{text}"') for name, text in (("fits", fits), ("long", too_long)))
+        self.scope += block('variable "given"')
+        with mock.patch("main.MAX_VALUE_SIZE", 1000), mock.patch.dict(os.environ, TF_VAR_given=too_long):
+            self.check("""
+            length(var.fits)  ->  1000
+            length(var.long)  ->  too large
+            length(var.given)  ->  too large
+            length(local.long)  ->  too large""")
+
+    def test_the_engine_refuses_a_variable_beyond_the_limit_even_if_nothing_uses_it(self):
+        self.root(block('variable "v"') + block("terraform_data.a"))
+        with mock.patch("main.MAX_VALUE_SIZE", 1000):
+            self.done("plan", "-var=v=" + "a" * 1000)
+            self.assertIn("Error: Value too large", self.run_main("plan", "-var=v=" + "a" * 1001).err)
+
+    def test_a_review_that_a_limit_cuts_short_says_so(self):
+        self.root(block("x_y.a"))
+        with mock.patch("main.Forecast.try_affected_values", side_effect=main.LimitReached("Too much", "It is 3.")):
+            result = self.run_main("review")
+        self.assertEqual(0, result.status)
+        self.assertIn("The search for errors has stopped at a limit\n\nIt is 3. A real plan may show more.", result.err)
 
 
 class Patterns(Values):
