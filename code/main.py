@@ -43849,13 +43849,13 @@ OPTIONS = {
     "dry-run": Option("Only show what would happen to the state"),
     "environment": Option("Answer for this environment, such as prod", "=NAME", "", str),
     "exclude": Option("All except this and what needs it; can be repeated", "=ADDRESS", [], str),
-    "fail-on": Option("Exit with 3 if what is not checked could lose something",
+    "fail-on": Option("For a change: exit with 3 if unchecked parts risk a loss",
                       "=risk", "fail", failing_verdict),
     "focus": Option("Only what this needs and what needs it; can be repeated", "=ADDRESS", [], str),
     "format": Option("What to print: {}", "=FORMAT", "", str),
-    "from-module": Option("Refused; minigraph downloads nothing", "=SOURCE", "", str),
+    "from-module": Option("", "=SOURCE", "", str),
     "full": Option("Show every block and edge, also blocks without instances"),
-    "get": Option("Fetch the modules that the change needs, with tofu"),
+    "get": Option("With -since: let tofu fetch the modules of the change"),
     "input": Option("Accepted for scripts; minigraph never asks", "=false", True, yes_or_no),
     "json": Option("Print JSON, for other programs to read"),
     "lock": Option("Do not lock the state", "=false", True, yes_or_no),
@@ -43877,7 +43877,7 @@ OPTIONS = {
     "strict": Option("Exit with 3 for an incomplete answer without findings"),
     "target": Option("Only this and what it needs; can be repeated", "=ADDRESS", [], str),
     "trace": Option("Write the steps for the trace viewer of a browser", "=FILE", "", str),
-    "type": Option("Which graph, as in terraform: plan, plan-destroy, apply", "=TYPE", "", str),
+    "type": Option("Which graph: plan (with all values), plan-destroy, apply", "=TYPE", "", str),
     "var": Option("Set a variable of the root module; can be repeated", "=NAME=VALUE", [], str),
     "var-file": Option("Set variables from a .tfvars file; can be repeated", "=FILE", [], str)}
 NOTHING_TO_DO = "Accepted for scripts; there is nothing to install"
@@ -43922,6 +43922,15 @@ COMMANDS = {
     "untaint": Command(cmd_untaint, "ADDRESS", f"{LOCKING} {WRITING}"),
     "timings": Command(cmd_timings, "[LOG]", "json trace"),
     "version": Command(cmd_version, "", "json")}
+# A command reads these options only to refuse them with a reason, or because they change nothing.
+# Neither the help nor the Tab key offers them.
+UNLISTED_OPTIONS = {"destroy": ("destroy", "refresh-only", "replace"), "init": ("from-module",)}
+OPTIONS_IN_OTHER_WORDS = {  # what the help says of an option that means something else here
+    "order": {"destroy": "Answer for a destroy; nothing is destroyed"},
+    "why": {"destroy": "Answer for a destroy; nothing is destroyed"},
+    "diff": {"get": "Let tofu fetch the modules that the change needs"},
+    "destroy": {"target": "Only this and what needs it; can be repeated",
+                "exclude": "All except this and what it needs; can be repeated"}}
 FORMATS_OF = {  # the values of -format
     **dict.fromkeys(COMMANDS, ["json"]), "graph": [*FORMATS, "html"],
     "review": ["json", "sarif", "markdown"]}
@@ -43980,10 +43989,15 @@ def options_of(name: str) -> dict[str, Option]:
     found = {option: OPTIONS[option] for option in names}
     if name == "init":
         found.update(OPTIONS_OF_INIT)
-    if name in ("order", "why"):
-        found["destroy"] = OPTIONS["destroy"]._replace(
-            about="Answer for a destroy; nothing is destroyed")
     return found
+
+
+def offered_options(name: str) -> dict[str, Option]:
+    """Return the options that are of use with a command, each with what it does there."""
+    other_words = OPTIONS_IN_OTHER_WORDS.get(name, {})
+    return {option: each._replace(about=other_words.get(option, each.about))
+            for option, each in options_of(name).items()
+            if option not in UNLISTED_OPTIONS.get(name, ())}
 
 
 def settle_format(name: str, options: Document) -> None:
@@ -44013,8 +44027,10 @@ def help_text(name: str) -> str:
     command = COMMANDS[name]
     usage = f"Usage: minigraph [-chdir=DIR] {name} [options] {command.arguments}".rstrip()
     about = [line.strip() for line in str(command.run.__doc__).strip().splitlines()]
-    lines = [f"  -{option + each.shown:<18} {each.about.format(', '.join(FORMATS_OF[name]))}"
-             for option, each in options_of(name).items()]
+    rows = {option + each.shown: each.about.format(", ".join(FORMATS_OF[name]))
+            for option, each in offered_options(name).items()}
+    width = max(18, *map(len, rows))
+    lines = [f"  -{usage:<{width}} {text}" for usage, text in rows.items()]
     examples = [f"  minigraph {name} {words}" for words in EXAMPLES_OF_USE[name]]
     return text_of([usage, "", *about, "", *lines, "", "For example:", *examples])
 
@@ -44049,7 +44065,7 @@ def read_options(name: str, words: Sequence[str]) -> tuple[Document, list[str]]:
             continue
         option, equals, text = word.lstrip("-").partition("=")
         if option not in options:
-            hint = did_you_mean(f"-{option}", [f"-{other}" for other in options])
+            hint = did_you_mean(f"-{option}", [f"-{other}" for other in offered_options(name)])
             if (name, option) == ("diff", "since"):
                 advice = f'It takes the revision itself: "minigraph diff {text or "main..."}".'
             raise MinigraphError(f"minigraph {name} has no option -{option}.{hint}", advice)
@@ -44207,7 +44223,7 @@ def choices_after(words: list[str], last: str) -> Iterable[str]:
         return [option + equals + each if equals else each for each in found]
     # 3. Anything else is an option or an argument.
     if last.startswith("-"):
-        return [f"-{each}" for each in (*options, "help")]
+        return [f"-{each}" for each in (*offered_options(name), "help")]
     if name == "diff":
         return revisions_in(directory, last)
     return addresses_in(directory) if name == "why" or "ADDRESS" in COMMANDS[name].arguments else []

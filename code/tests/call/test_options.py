@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import io
+import re
 import unittest
 from typing import Any
 
@@ -166,9 +167,29 @@ class Help(InStack):
         for name, command in COMMANDS.items():
             text = main.help_text(name)
             self.assertIn(str(command.run.__doc__).splitlines()[0], text)
-            options = [*command.options.split(), "no-color"]
+            options = {*command.options.split(), "no-color"} - {*main.UNLISTED_OPTIONS.get(name, ())}
             self.assertEqual([option for option in options if f"\n  -{option}" not in text], [])
             self.assertIn(f"{name} [options] {command.arguments}".strip(), text)
+
+    def test_no_option_that_it_lists_is_refused_whatever_else_is_given(self) -> None:
+        write(self.directory, "main.tf", 'variable "v" {\n  default = 1\n}\nresource "terraform_data" "a" {}\n')
+        write(self.directory, "empty.tfvars", "")
+        values = {"ADDRESS": "terraform_data.a", "N": "2", "FORMAT": "json", "NAME=VALUE": "v=2", "FILE": "file"}
+        for name in ("init", "plan", "apply", "refresh", "destroy"):
+            for option, shown in re.findall(r"^  -([\w-]+)=?(\S*)", self.done(name, "-help"), re.MULTILINE):
+                value = "empty.tfvars" if option == "var-file" else values.get(shown, shown or "true")
+                with self.subTest(f"{name} -{option}"):
+                    self.assertNotEqual(1, self.run_main(name, f"-{option}={value}".replace("=file", f"={option}")).status)
+
+    def test_an_option_that_it_leaves_out_is_still_read_and_refused_with_its_reason(self) -> None:
+        write(self.directory, "main.tf", "")
+        self.done("destroy", "-destroy", "-refresh-only=false")
+        self.assertIn("cannot be used together", self.refused("destroy", "-replace=terraform_data.a"))
+        self.assertNotIn("Did you mean", self.refused("destroy", "-replac"))
+
+    def test_a_target_of_a_destroy_takes_along_what_needs_it(self) -> None:
+        self.assertRegex(self.done("destroy", "-help"), "-target=ADDRESS +Only this and what needs it")
+        self.assertRegex(self.done("plan", "-help"), "-target=ADDRESS +Only this and what it needs")
 
     def test_the_bare_program_shows_every_command_and_fails(self) -> None:
         self.assertEqual((self.run_main().status, self.run_main("-help").status), (1, 0))
