@@ -628,3 +628,12 @@ class RecordedCases(InDirectory):
             self.assertEqual(format(self.mode(name), "04o"), facts["mode"], name)
             if "hex" in facts:
                 self.assertEqual(self.content(name).hex(), facts["hex"])
+
+
+class AProviderOfOnesOwn(unittest.TestCase):
+
+    def test_by_default_its_objects_exist_only_in_the_state(self) -> None:
+        runtime = mock.Mock(spec=Runtime)
+        self.assertEqual({"id": "a"}, main.Provider().create({"id": "a"}, runtime))
+        self.assertEqual(("absent", None), main.Provider().recover({"id": "a"}, runtime))
+        self.assertEqual([], runtime.mock_calls)

@@ -1,4 +1,6 @@
 """The check: each edited value has an effect, or a reason why it has none."""
+import re
+
 from native import block
 from tables import Checked
 
@@ -51,6 +53,12 @@ class AnEditThatNoRunMeets(Effects):
         part, = self.answer({"main.tf": NAMES + BACKEND + STAGE + bucket("local.names[lower(var.stage)]")})["not_compared"]
         self.assertEqual("aws_s3_bucket.a", part["address"])
         self.assertIn("main.tf:2", part["reason"])
+
+    def test_no_value_of_a_new_row_is_blamed_if_nothing_can_choose_that_row(self):
+        rows = block("locals", 'a = { dev = { name = "d" }«¦, qa = { name = "q", team = "x" }» }')
+        text = rows + NAMES + BACKEND + STAGE + bucket('"${local.a.dev.name}-${local.names[lower(var.stage)]}"')
+        part, = self.answer({"main.tf": text})["not_compared"]
+        self.assertEqual(["main.tf:5"], re.findall(r"main.tf:\d+", part["reason"]))
 
     def test_it_is_open_but_passes_if_it_could_lose_nothing(self):
         text = BACKEND + STAGE + NAMES + bucket('"x"', "tags = { a = local.names[lower(var.stage)] }")

@@ -403,6 +403,20 @@ class WhenTheToolFails(WithCache):
         self.assertIn('cannot be "soon"', self.compared(self.BUMP, "-get").err)
 
 
+class AMountedDownload(Specs):
+
+    def test_each_question_goes_to_the_disk_that_has_the_path(self):
+        self.files({"download/a.tf": ""})
+        os.symlink("a.tf", self.path("download/link.tf"))
+        repository = mock.Mock(is_alone=False, **{"is_ignored.return_value": True, "is_in_submodule.return_value": True,
+                                                  "link_target.return_value": "own.tf"})
+        disk = main.MountedDisk(repository)
+        disk.mount("/stack/.terraform/modules/m", self.path("download"))
+        answers = [(disk.link_target(path), disk.is_ignored(path), disk.is_in_submodule(path))
+                   for path in ("/stack/link.tf", "/stack/.terraform/modules/m/link.tf")]
+        self.assertEqual([("own.tf", True, True), ("a.tf", False, False)], answers)
+
+
 class Constraints(Specs):
     """tools/real_tools/judge.py draws more of these for the real tool."""
 

@@ -174,3 +174,11 @@ class TheFilterOnlySparesWork(Checked):
                     answers.append(run(str(scratch / "top"), "diff", "-json", "HEAD^"))
             self.assertEqual(*answers, f"seed {seed}")
         self.assertGreater(sum(spared), 10)
+
+
+class AModuleThatRefusesItsInput(Checked):
+
+    def test_the_files_that_it_may_read_still_count(self):
+        module = block('variable "n"', "type = number") + block("aws_s3_bucket.a", 'bucket = file("${var.n}.txt")')
+        texts = {"main.tf": block('module "m"', 'source = "./m"', 'n = "x"'), "m/main.tf": module, "a.txt": "«a¦b»"}
+        self.assertIn("It may read a.txt", self.left_out(texts))

@@ -215,6 +215,10 @@ class GeneratedFiles(InUnit):
         names = " ".join(json.loads(ran.out)["instances"])
         return names + (" and a warning" if "Warning" in ran.err else "")
 
+    def test_a_file_in_json_syntax_is_read_although_one_of_its_values_is_not_known(self):
+        contents = 'jsonencode({ resource = { x_y = { g = { names = ["a", run_cmd("whoami")] } } } })'
+        self.assertEqual("x_y.a x_y.g", self.generated(f'path = "g.tf.json"; contents = {contents}'))
+
     def test_they_are_a_part_of_the_module_if_they_can_be_computed(self):
         self.agree(r"""
             path = "g.tf"; contents = "resource \"x_y\" \"g\" {}"  ->  x_y.a x_y.g

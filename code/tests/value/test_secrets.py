@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import random
 
+import main
 from native import Edited, Stacks, block
 from support import run
 
@@ -100,3 +101,12 @@ class WhatAWordAnnounces(Edited):
         self.root(block('module "a"', 'source = "https://a.example/m.zip?sig=canary",'))
         ran = self.run_main("validate")
         self.assertIn("m.zip?sig=(hidden)", ran.err)
+
+
+class AnEvaluatorOfOnesOwn(Stacks):
+
+    def test_it_knows_no_repository_so_no_file_is_private_to_it(self):
+        self.files({"name.txt": "a"})
+        evaluator = main.Evaluator()
+        evaluator.functions.update(main.Files(self.directory, self.directory, main.DISK).functions())
+        self.assertEqual("a", evaluator.evaluate('${file("name.txt")}'))
