@@ -112,7 +112,7 @@ import math
 import operator
 import re
 import time
-from collections import Counter
+from collections import Counter, namedtuple
 from contextlib import ExitStack, contextmanager, suppress
 from decimal import Context, Decimal, DecimalException
 from enum import Enum, IntEnum, auto
@@ -120,8 +120,8 @@ from functools import cache, cached_property, lru_cache, partial, reduce
 from heapq import heapify, heappop, heappush
 from itertools import accumulate, filterfalse, groupby, islice, product, takewhile
 from json.encoder import encode_basestring  # writes a string as JSON and keeps non-ASCII characters
-from typing import (AbstractSet, Any, BinaryIO, Callable, Collection, Iterable, Iterator, Mapping,
-                    NamedTuple, Optional, Sequence, TypeVar, Union, cast)
+from typing import (TYPE_CHECKING, AbstractSet, Any, BinaryIO, Callable, Collection, Iterable,
+                    Iterator, Mapping, NamedTuple, Optional, Sequence, TypeVar, Union, cast)
 
 # Defining this module makes no garbage, so the collector waits until the end of the file.
 WAS_COLLECTING = gc.isenabled()
@@ -769,6 +769,25 @@ def cached_for_one_command(function: Callable[..., Result]) -> Callable[..., Res
     """Return a function that remembers its results until the command ends."""
     CACHES.append(cached := cache(function))
     return cached
+
+
+class QuickRecord(type):
+    """Makes what typing.NamedTuple makes, but does not compile the type of each field.
+
+    For the records of this file, that would take a sixth of the time of a small command.
+    """
+
+    def __new__(cls, name: str, bases: tuple[type, ...], body: Document) -> Any:
+        fields = body.get("__annotations__", {})
+        defaults = [body.pop(field) for field in fields if field in body]
+        record = cast(Any, namedtuple)(name, fields, defaults=defaults)
+        for attribute, value in body.items():
+            setattr(record, attribute, value)
+        return record
+
+
+if not TYPE_CHECKING:  # a type checker knows only the original
+    NamedTuple = type.__new__(QuickRecord, "NamedTuple", (), {})  # noqa: F811
 
 
 class LazyPattern:
@@ -15321,7 +15340,7 @@ class Apply:
         """Log and report the start of a step. Return False if the step has nothing to do."""
         step = self.graph.steps.get(node)
         if not step:
-            self.settle_without_step(node)
+            self.settle_locals(node)
             return False
         task = self.destroy_task(step) if step.destroys else self.apply_task(step)
         if not task:
@@ -15330,7 +15349,8 @@ class Apply:
         if self.broken:
             raise self.broken
         record(self.state, task.entry)
-        others = self.count_file_owner(task.instance, OWNERS_ADDED.get(task.entry.verb, 0))
+        # Two objects may name one file, and the first that goes must leave it to the other.
+        others = self.own(task.instance, OWNERS_ADDED.get(task.entry.verb, 0))
         self.tasks[node] = task._replace(shared=others > 0, started=self.clock())
         self.emit("apply_start", entry=task.entry, attributes=shown_attributes(task.instance))
         return True
@@ -15368,7 +15388,7 @@ class Apply:
             entry = entry._replace(instance=instance)
             self.plan.slots[entry.address].fill(outcome, instance.sensitive)
         elif error:  # undo what ``prepare`` did to the count of owners
-            self.count_file_owner(instance, -OWNERS_ADDED.get(entry.verb, 0))
+            self.own(instance, -OWNERS_ADDED.get(entry.verb, 0))
         record(self.state, entry)
         self.note(entry)
         if error is None:
@@ -15467,7 +15487,7 @@ class Apply:
         """Do in the state what needs no step, and have the unknown values computed anew."""
         plan = self.plan
         for _, _, instance in self.state.every_object():
-            self.count_file_owner(instance, 1)
+            self.own(instance, 1)
         if plan.locked_host:
             use_registry(self.state, plan.locked_host)
         if plan.mode == "normal":
@@ -15532,7 +15552,7 @@ class Apply:
         except ValueError:  # there is no duration, or it is not known yet
             return 0.001
 
-    def count_file_owner(self, instance: Instance, number: int) -> int:
+    def own(self, instance: Instance, number: int) -> int:
         """Adjust the owner count of the object's file. Return the number of other owners."""
         if instance.type in DATA_SCHEMAS:
             return 0
@@ -15553,7 +15573,7 @@ class Apply:
         """Return the deposed key of the object that a step destroys, or "" if there is none."""
         return (step.deposed or self.new_keys.get(step.address, "")) if step.destroys else ""
 
-    def settle_without_step(self, address: str) -> None:
+    def settle_locals(self, address: str) -> None:
         """Evaluate a node that has no step: a value, or the conditions of objects that stay."""
         plan = self.plan
         self.settled.add(address)
@@ -15591,7 +15611,7 @@ class Apply:
         if plan.mode == "normal":
             for node in topological_order(within(plan.deps, rest)):
                 try:
-                    self.settle_without_step(node)  # nothing has needed it, but it may have an error
+                    self.settle_locals(node)  # nothing has needed it, but it may have an error
                 except MinigraphError as error:
                     self.errors += error.diagnostics
         for change in plan.outputs:

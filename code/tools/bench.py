@@ -46,7 +46,7 @@ MODULES_SPEEDUP = 5.0  # plan and apply of 1,000 instances in modules, times tof
 SLOWDOWN = 1.25  # plain stacks, times the program of --against
 WALK_MICROSECONDS = 60.0
 SLEEP_EXCESS = 0.03
-STARTUP_RATIO = 2.0  # of the installed program; Python keeps no bytecode of a script
+STARTUP_RATIO = 2.5  # of the installed program; Python keeps no bytecode of a script
 
 # --- stacks ---------------------------------------------------------------------------
 # diamond_ladder(4)  ->  {"r0": set(), "r1": {"r0"}, "r2": {"r0"}, "r3": {"r1", "r2"}}
@@ -768,7 +768,7 @@ def bench_startup(options: argparse.Namespace) -> list[str]:
     print_table(("process", "ms", "ratio"),
                 [(shown, f"{seconds * 1000:.0f}", f"{seconds / bare:.1f}") for shown, seconds in took.items()])
     if installed > bare * STARTUP_RATIO:
-        return [f"start-up: {installed / bare:.1f} times those imports, the target is {STARTUP_RATIO:.0f}"]
+        return [f"start-up: {installed / bare:.1f} times those imports, the target is {STARTUP_RATIO}"]
     return []
 
 

@@ -8,10 +8,10 @@ import re
 import runpy
 import sys
 import unittest
-from typing import Iterator
+from typing import Iterator, NamedTuple
 from unittest import mock
 
-from support import CODE, FIXTURES
+from support import CODE, FIXTURES, main
 
 SOURCE = (CODE / "main.py").read_text(encoding="utf-8")
 TREE = ast.parse(SOURCE)
@@ -154,6 +154,23 @@ class TheReadingPath(unittest.TestCase):
         parts = {node.name: part_at(node.lineno) for node in TREE.body if getattr(node, "name", "") in listed}
         self.assertIn("plan_nodes", listed)
         self.assertEqual(listed, parts)
+
+
+class Records(unittest.TestCase):
+
+    def test_ours_are_what_typing_would_make(self) -> None:
+        def made_by(base: type) -> list:
+            class Pair(base):
+                """Two things."""
+                left: int
+                right: str = "r"
+
+                def both(self) -> str:
+                    return f"{self.left}{self.right}"
+            pair = Pair(1)
+            return [repr(pair._replace(left=2)), pair.both(), pair == (1, "r"), Pair._field_defaults, Pair.__doc__,
+                    Pair.__module__, [*Pair.__annotations__], Pair.__mro__[1:], hasattr(pair, "__dict__")]
+        self.assertEqual(made_by(NamedTuple), made_by(main.NamedTuple))
 
 
 class AsAScript(unittest.TestCase):
