@@ -39430,7 +39430,7 @@ SCREEN_WIDTH, SCREEN_HEIGHT = 1080, 790  # what a laptop leaves for the picture,
 BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
 LEAST_SCALE = 0.85  # a picture that has to shrink more than this is hard to read
 MOST_TRIED = 200  # for more boxes than this, only one layout is tried
-MOST_PASSED = 10  # an edge that crosses more rows than this goes straight, behind their boxes
+MOST_SIGHTS = 60_000  # the straight lines that are tried for the edges of one picture
 STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- ", "read": "<= "}
 
 
@@ -39520,8 +39520,6 @@ class Frame:
         strips = max(1, min(math.ceil(len(rows) / fitting), most // (self.strip_width + WAVE_GAP)))
         each = math.ceil(len(rows) / strips) if may_break else len(rows)
         self.places: dict[str, tuple[int, int]] = {}
-        self.rows: list[list[str]] = []
-        self.row_of: dict[str, int] = {}
         top = 0
         for number, (row, gap) in enumerate(rows):
             top = top + BOX_HEIGHT + gap if number % each else 0
@@ -39557,35 +39555,105 @@ class Frame:
                 left if is_free else wanted(node) - self.widths[node] / 2)
             left = round(max(left, min(best, last)))
             self.places[node] = left, top
-            self.row_of[node] = len(self.rows)
             left += self.widths[node] + BOX_GAP
-        self.rows.append(row)
-
-    def passages(self, node: str, need: str) -> list[tuple[float, int]]:
-        """Return where an edge goes up through each row between two boxes, without meeting one."""
-        if self.row_of[node] - self.row_of[need] > MOST_PASSED:
-            return []
-        rows = self.rows[self.row_of[need] + 1:self.row_of[node]][::-1]
-        tops = [self.places[each][1] for each in (node, *(row[0] for row in rows), need)]
-        if tops != sorted(set(tops), reverse=True):
-            return []  # they are in different strips
-        start, end = (self.places[each][0] + self.widths[each] / 2 for each in (node, need))
-        found = []
-        for row, top in zip(rows, tops[1:]):
-            straight = start + (end - start) * (tops[0] - top) / (tops[0] - tops[-1])
-            for each in row:
-                left = self.places[each][0] - BOX_GAP / 2
-                right = left + self.widths[each] + BOX_GAP
-                if left < straight < right:
-                    straight = left if straight < (left + right) / 2 else right
-            found.append((straight, top))
-        return found
 
 
-def bend(x: int, y: int, next_x: int, next_y: int) -> str:
-    """Return the piece of a path that leaves one point and meets the next one vertically."""
-    middle = (y + next_y) // 2
-    return f" C{x} {middle} {next_x} {middle} {next_x} {next_y}"
+Point = tuple[int, int]
+
+
+class Outline(NamedTuple):
+    """A box with the room around it. A line may run along its sides, but not between them."""
+
+    left: int
+    top: int
+    right: int
+    bottom: int
+
+    def met_at(self, start: Point, end: Point) -> float:
+        """Return after which share of its length a line enters the box, or infinity for never."""
+        enters, leaves = 0.0, 1.0
+        for low, high, first, last in ((self.left, self.right, start[0], end[0]),
+                                       (self.top, self.bottom, start[1], end[1])):
+            if max(first, last) <= low or min(first, last) >= high:
+                return math.inf
+            if first != last:
+                shares = (low - first) / (last - first), (high - first) / (last - first)
+                enters, leaves = max(enters, min(shares)), min(leaves, max(shares))
+        return enters if enters < leaves else math.inf
+
+
+class Obstacles:
+    """The boxes of a picture, as what its edges have to go round."""
+
+    def __init__(self, outlines: Iterable[Outline]) -> None:
+        self.sights = MOST_SIGHTS
+        self.bands: dict[int, list[Outline]] = {}  # by their height in the picture
+        for outline in outlines:
+            for band in range(outline.top // BOX_HEIGHT, outline.bottom // BOX_HEIGHT + 1):
+                self.bands.setdefault(band, []).append(outline)
+
+    def first_in_way(self, start: Point, end: Point) -> Outline | None:
+        """Return a box that a straight line meets early, or None if the line meets none."""
+        left, right = sorted((start[0], end[0]))
+        step = 1 if end[1] > start[1] else -1
+        for band in range(start[1] // BOX_HEIGHT, end[1] // BOX_HEIGHT + step, step):
+            self.sights -= 1
+            met = [(each.met_at(start, end), each) for each in self.bands.get(band, ())
+                   if each.left < right and left < each.right]
+            if met and min(met)[0] < math.inf:
+                return min(met)[1]
+        return None
+
+    def next_points(self, point: Point, end: Point) -> Iterator[Point]:
+        """Yield the end if it is in sight, and otherwise the corners of what hides it."""
+        aims = [end]
+        met = set()
+        for aim in aims:  # the list grows in the loop
+            outline = self.first_in_way(point, aim)
+            if not outline:
+                yield aim
+            elif outline not in met:
+                met.add(outline)
+                aims += product((outline.left, outline.right), (outline.top, outline.bottom))
+
+    def way_round(self, start: Point, end: Point) -> list[Point]:
+        """Return the points of a short line that meets no box, or [] if none was found in time.
+
+        This is the search A*. It tries first the corner from which the way may be shortest.
+        """
+        ways = [(0.0, 0.0, [start])]  # (the length that it may get, its length, its points)
+        passed = set()
+        while ways and self.sights > 0:
+            _, length, points = heappop(ways)
+            if points[-1] == end:
+                return points
+            if points[-1] not in passed:
+                passed.add(points[-1])
+                for point in self.next_points(points[-1], end):
+                    longer = length + math.dist(points[-1], point) + BOX_GAP  # a bend costs too
+                    heappush(ways, (longer + 1.5 * math.dist(point, end), longer, [*points, point]))
+        return []
+
+
+def rounded_line(points: Sequence[Point]) -> str:
+    """Return the path of an SVG that leads through some points, with round corners."""
+    def towards(corner: Point, other: Point) -> str:
+        share = min(0.5, BOX_GAP / 2 / math.dist(corner, other))
+        return " ".join(str(round(at + (to - at) * share)) for at, to in zip(corner, other))
+    line = "M{} {}".format(*points[0])
+    for before, corner, after in zip(points, points[1:], points[2:]):
+        control = "{} {}".format(*corner)
+        line += f" L{towards(corner, before)} C{control} {control} {towards(corner, after)}"
+    return line + " L{} {}".format(*points[-1])
+
+
+def points_on_curve(start: Point, first: Point, second: Point, end: Point) -> list[Point]:
+    """Return nine points of the Bezier curve with two control points, from its start to its end."""
+    def at(share: float, axis: int) -> int:
+        rest = 1 - share
+        return round(rest ** 3 * start[axis] + 3 * rest * share * (
+            rest * first[axis] + share * second[axis]) + share ** 3 * end[axis])
+    return [(at(step / 8, 0), at(step / 8, 1)) for step in range(9)]
 
 
 class Sheet:
@@ -39595,6 +39663,7 @@ class Sheet:
                  most: int, frame_most: int, may_break: bool, air: float = 1) -> None:
         self.labels = labels
         self.size = most, frame_most, may_break
+        self.room = BOX_GAP // 2, min(BOX_GAP, round(air * BOX_GAP)) // 2  # beside and above a box
         widths = {node: label.width for node, label in labels.items()}
         self.frames = {name: Frame(own, deps, widths, frame_most, air, may_break)
                        for name, own in waves.items()}
@@ -39617,41 +39686,54 @@ class Sheet:
         left, top = self.frames[name].places[node]
         return self.corners[name][0] + left, self.corners[name][1] + top
 
-    def curve(self, node: str, need: str) -> str:
-        """Return the line from a box to one that it needs."""
+    def obstacles(self, room: Point) -> Obstacles:
+        """Return all boxes, each with some room beside it and above and below it."""
+        beside, above = room
+        return Obstacles(
+            Outline(left - beside, top - above, left + label.width + beside, top + BOX_HEIGHT + above)
+            for node, label in self.labels.items() for left, top in [self.place(node)])
+
+    def ends(self, node: str, need: str) -> tuple[Point, Point, Point]:
+        """Return where an edge leaves a box, where it meets the other, and its direction there."""
         (left, top), (other_left, other_top) = self.place(node), self.place(need)
         width, other_width = self.labels[node].width, self.labels[need].width
-        is_apart = left + width < other_left or other_left + other_width < left
-        name = self.labels[node].frame
-        corner_left, corner_top = self.corners[name]
-        # 1. An edge that closes a loop goes down past the rows in between, and so makes a ring.
-        if self.labels[need].frame == name and (way := self.frames[name].passages(need, node)):
-            x, y = left + width - BOX_GAP, top + BOX_HEIGHT
-            line = f"M{x} {y}"
-            for at, row in reversed(way):
-                next_x, next_y = round(at) + corner_left, row + corner_top
-                line += f"{bend(x, y, next_x, next_y)} L{next_x} {next_y + BOX_HEIGHT}"
-                x, y = next_x, next_y + BOX_HEIGHT
-            return line + bend(x, y, other_left + other_width - BOX_GAP, other_top)
+        # 1. Most edges run upwards, between the middles of two boxes.
+        if other_top + BOX_HEIGHT <= top:
+            return (left + width // 2, top), (
+                other_left + other_width // 2, other_top + BOX_HEIGHT), (0, -1)
         # 2. What is not further up is reached from the side, if it lies to one side.
-        if is_apart and other_top + BOX_HEIGHT > top:
-            start, end = (left + width, other_left) if left < other_left else (
-                left, other_left + other_width)
-            return "M{0} {1} C{2} {1} {2} {4} {3} {4}".format(
-                start, top + BOX_HEIGHT // 2, (start + end) // 2, end, other_top + BOX_HEIGHT // 2)
-        # 3. Any other line runs up or down, and inside a frame it passes between the boxes.
-        x, y = left + width // 2, top + BOX_HEIGHT * (other_top > top)
-        line = f"M{x} {y}"
-        is_in_one_frame = self.labels[need].frame == name
-        passages = self.frames[name].passages(node, need) if is_in_one_frame else []
-        stops = [(round(at) + corner_left, row + corner_top + BOX_HEIGHT, BOX_HEIGHT)
-                 for at, row in passages]
-        stops.append((other_left + other_width // 2, other_top + BOX_HEIGHT * (other_top < top), 0))
-        for next_x, next_y, straight in stops:
-            line += bend(x, y, next_x, next_y)
-            line += f" v-{straight}" if straight else ""
-            x, y = next_x, next_y - straight
-        return line
+        middle, other_middle = top + BOX_HEIGHT // 2, other_top + BOX_HEIGHT // 2
+        if left + width < other_left:
+            return (left + width, middle), (other_left, other_middle), (1, 0)
+        if other_left + other_width < left:
+            return (left, middle), (other_left + other_width, other_middle), (-1, 0)
+        # 3. An edge that runs down, as one of each loop does, keeps to the right. That makes a ring.
+        return (left + max(width // 2, width - BOX_GAP), top + BOX_HEIGHT), (
+            other_left + max(other_width // 2, other_width - BOX_GAP), other_top), (0, 1)
+
+    def lines(self, deps: Deps) -> dict[Edge, str]:
+        """Return the path of each edge: one curve, or a way round the boxes that this would meet.
+
+        Short edges come first. So in a huge picture only long ones are left to pass behind boxes.
+        """
+        boxes, with_room = self.obstacles((0, 0)), self.obstacles(self.room)
+        ends = {(node, need): self.ends(node, need) for node in deps for need in deps[node]}
+        found = {}
+        for edge in sorted(ends, key=lambda edge: (math.dist(*ends[edge][:2]), edge)):
+            (x, y), (last_x, last_y), (across, down) = start, end, _ = ends[edge]
+            half_x, half_y = (x + last_x) // 2, (y + last_y) // 2
+            controls = ((x, half_y), (last_x, half_y)) if down else ((half_x, y), (half_x, last_y))
+            found[edge] = "M{} {} C{} {} {} {} {} {}".format(*start, *controls[0], *controls[1], *end)
+            if boxes.sights < 0 or with_room.sights < 0:
+                continue
+            points = points_on_curve(start, *controls, end)
+            if any(map(boxes.first_in_way, points, points[1:])):
+                # The line leaves and meets its own boxes at a right angle.
+                step_x, step_y = across * self.room[0], down * self.room[1]
+                if way := with_room.way_round((x + step_x, y + step_y),
+                                              (last_x - step_x, last_y - step_y)):
+                    found[edge] = rounded_line([start, *way, end])
+        return found
 
 
 def waves_by_frame(deps: Deps, labels: Mapping[str, Label],
@@ -39747,12 +39829,14 @@ def render_svg(drawn: Drawn, prefix: str | None = None) -> str:
                 f'<text class="title" x="{left}" y="{top - 7}">{escape(title)}</text>')
     number = dict(zip(deps, itertools.count()))
     critical = set(zip(drawn.critical[1:], drawn.critical))
-    for node, found in deps.items():
-        for need in sorted(found):
-            mark = link_mark(drawn, need, node) + (" critical" if (node, need) in critical else "")
-            lines.append(f'<path class="{mark}" d="{sheet.curve(node, need)}"'
-                         f'{thickness(drawn.weights.get((node, need), 0))}'
-                         f' marker-end="url(#need)" data-link="{number[node]} {number[need]}"/>')
+    paths = sheet.lines(deps)
+    edges = [(node, need) for node, found in deps.items() for need in sorted(found)]
+    # Edges may share a part of their way, so those that matter most are drawn over the others.
+    for node, need in sorted(edges, key=lambda edge: edge in critical or edge in drawn.red):
+        mark = link_mark(drawn, need, node) + (" critical" if (node, need) in critical else "")
+        lines.append(f'<path class="{mark}" d="{paths[node, need]}"'
+                     f'{thickness(drawn.weights.get((node, need), 0))}'
+                     f' marker-end="url(#need)" data-link="{number[node]} {number[need]}"/>')
     lines += [page_box(drawn, sheet, node, (prefix or "") + node) for node in deps]
     if legend:
         lines += [f"<style>{PICTURE_STYLE}{FIT.format(width, height)}</style>",

@@ -270,8 +270,8 @@ class ALoop(unittest.TestCase):
     def test_the_edge_that_closes_it_goes_round_the_box_in_between(self) -> None:
         right = max(int(left) + int(width) for left,
                     width in re.findall(r'<rect x="(\d+)" y="\d+" width="(\d+)"', self.picture()))
-        beside, = re.findall(r' d="M[^"]* L(\d+) [^"]*" marker-end', self.picture())
-        self.assertGreater(int(beside), right)
+        closing, = re.findall(r' d="(M[^"]* L[^"]*)" marker-end', self.picture())
+        self.assertGreater(max(map(int, re.findall(r"[MLC](\d+)", closing))), right)
 
     def test_no_resource_is_labelled_like_a_data_source(self) -> None:
         self.assertEqual({"terraform_data"}, {*re.findall(r'class="above"[^>]*>([^<]*)', self.picture())})

@@ -6,6 +6,7 @@ import itertools
 import json
 import random
 import re
+from unittest import mock
 
 from native import Committed, block
 from support import main
@@ -79,6 +80,28 @@ class ABox(Page):
         self.assertEqual(["destroy | module | m (91)", "create | + x_y | a"], self.boxes("-since=HEAD"))
 
 
+def points_of_path(path):
+    """Yield points along a path of straight lines and Bezier curves."""
+    at = []
+    for kind, text in re.findall(r"([MLC])([^A-Z]*)", path):
+        numbers = [*map(float, text.split())]
+        given = [complex(*pair) for pair in zip(numbers[::2], numbers[1::2])]
+        for step in range(41 * (kind != "M")):
+            row = at + given
+            while len(row) > 1:
+                row = [one + (other - one) * step / 40 for one, other in zip(row, row[1:])]
+            yield row[0]
+        at = given[-1:]
+
+
+def edges_through_boxes(picture):
+    """Return the paths of those edges that get more than two pixels into a box."""
+    boxes = [[*map(int, each)] for each in re.findall(r'<rect x="(\d+)" y="(\d+)" width="(\d+)" height="(\d+)"', picture)]
+    return [path for path in re.findall(r' d="([^"]*)"[^>]*data-link', picture)
+            if any(2 < point.imag - top < height - 2 and 2 < point.real - left < width - 2
+                   for point in points_of_path(path) for left, top, width, height in boxes)]
+
+
 class TheLayout(Page):
 
     def sheets(self, size):
@@ -102,10 +125,22 @@ class TheLayout(Page):
                                   if abs(one[1] - other[1]) < main.BOX_HEIGHT
                                   and one[0] < other[0] + other[2] and other[0] < one[0] + one[2]])
 
-    def test_a_long_edge_passes_beside_the_boxes_between_its_ends(self):
-        frame = main.Frame([["a"], ["b"], ["c"]], {"a": set(), "b": {"a"}, "c": {"a", "b"}}, dict.fromkeys("abc", 100), 500, 1)
-        (at, top), = frame.passages("c", "a")
-        self.assertEqual((frame.places["b"][1], False), (top, 0 <= at <= 100))
+    def test_no_edge_passes_through_a_box_whatever_the_frames_and_the_loops(self):
+        for seed in range(60):
+            draw = random.Random(seed)
+            names = [f"module.m{draw.randrange(draw.choice([1, 1, 4]))}.x_y.{'n' * draw.randint(1, 30)}{at}"
+                     for at in range(draw.choice([3, 12, 40]))]
+            deps = {name: {*names[at - 1:at] * (seed % 2), *draw.sample(names[:at] or names[1:], 1)} - {name}
+                    for at, name in enumerate(names)}
+            picture = main.render_svg(main.Drawn(deps, actions={"x": "create"} if seed % 3 else {}), "")
+            self.assertEqual(sum(map(len, deps.values())), picture.count("data-link"))
+            self.assertEqual([], edges_through_boxes(picture), seed)
+
+    def test_beyond_the_limit_of_work_each_edge_is_still_drawn(self):
+        drawn = main.Drawn({"x_y.a": set(), "x_y.b": {"x_y.a"}, "x_y.c": {"x_y.a", "x_y.b"}})
+        with mock.patch("main.MOST_SIGHTS", 1):
+            picture = main.render_svg(drawn, "")
+        self.assertEqual((3, 1), (picture.count("data-link"), len(edges_through_boxes(picture))))
 
 
 class AChangeOfManyStacks(Page):
