@@ -32068,6 +32068,7 @@ class Outcome(NamedTuple):
     deciding: DecidingValues | None = None
     trials: tuple[tuple[str, Outcome], ...] = ()  # the other ways to run it, each with its name
     own_losses: frozenset[str] = frozenset()  # the blocks that such a trial loses for a cause of its own
+    with_repeats: Outcome | None = None  # the same before it lost the changes that other runs show
 
     @property
     def worst(self) -> WorstCase | None:
@@ -32660,7 +32661,7 @@ def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]],
     parts = [each for each in outcome.not_compared
              if not (each.kind is OpenKind.POSSIBLE_LOSS and each.address in told)]
     return outcome._replace(change=outcome.change._replace(plan=plan._replace(changes=news)),
-                            not_compared=parts)
+                            not_compared=parts, with_repeats=outcome)
 
 
 def beside_possible_files(plain: Outcome, others: list[Outcome], part: NotCompared) -> Outcome:
@@ -32737,6 +32738,17 @@ def with_reason_for_doubt(outcome: Outcome, every: Sequence[EnvironmentPair]) ->
         NotCompared(OpenKind.POSSIBLE_LOSS, stake.what, "It is destroyed if the stack is run as it"
                     " was compared.", stakes=(stake,))
         for stake in outcome.unsure_losses if stake.what not in named and run.new])
+
+
+def on_its_own(outcome: Outcome, every: Sequence[EnvironmentPair]) -> Outcome:
+    """Undo ``only_news``, for an answer that leaves out the runs which have shown the rest."""
+    if not outcome.with_repeats:
+        return outcome
+    whole = with_reason_for_doubt(outcome.with_repeats, every)
+    told = {(part.kind, part.address, part.reason) for part in whole.not_compared}
+    later = [part for part in outcome.not_compared
+             if (part.kind, part.address, part.reason) not in told]
+    return outcome._replace(change=whole.change, not_compared=whole.not_compared + later)
 
 
 def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[Outcome]:
@@ -33015,6 +33027,8 @@ class ComparedStack:
         meant = {each.name for each in meant_by(choice.name, pairs)}
         is_whole = not (meant or is_only_elsewhere(pairs, choice.others))
         kept = [each for each in self.outcomes if is_whole or each.run.environment.name in meant]
+        if len(kept) < len(self.outcomes):
+            kept = [on_its_own(each, ways_to_run(self.outcomes, self.listed)) for each in kept]
         stack = ComparedStack(self.loader, self.plain, kept, self.parts, self.listed)
         stack.short_names = self.short_names
         return stack

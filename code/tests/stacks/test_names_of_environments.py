@@ -147,3 +147,18 @@ class APath(TwoEnvironments):
         change, = (each for each in self.reviewed({})[1]["changes"] if each["action"] == "replace")
         self.assertEqual(('bucket "p" -> "q" (../../vars/prod/db.tfvars:1)', "../../vars/prod/db.tfvars:1"),
                          (change["cause"], change["edited_at"]))
+
+
+class OneThatRepeatsAnother(Specs, Committed):
+    """An answer about all environments says a loss once. One about a single environment has to say it there."""
+
+    def setUp(self):
+        super().setUp()
+        self.commit({"main.tf": STACK, "terraform.tfvars": 'name = "dev"', "prod.tfvars": 'name = "prod"',
+                     "qa.tfvars": 'name = "qa"'})
+        self.files({"main.tf": STACK.replace("bucket = var.name", 'bucket = "z${var.name}"')})
+
+    def test_the_run_without_a_file_keeps_its_loss_when_it_is_chosen(self):
+        self.assertNotIn('"zdev"', self.run_main("diff", "HEAD").out)
+        self.assertIn('bucket "dev" -> "zdev"', self.run_main("diff", "HEAD", "-environment=default").out)
+        self.assertEqual(2, self.run_main("review", "-since=HEAD", "-environment=default").status)
