@@ -14022,7 +14022,7 @@ def trigger_fires(slot: Slot, use: Use, new: bool) -> bool:
     """Return whether one entry of replace_triggered_by names something that is going to change.
 
     1. A block with count or for_each counts if any of its objects is updated or replaced.
-    2. As in OpenTofu 1.13, creating a single resource counts, unless both objects are new.
+    2. As in OpenTofu 1.12, creating a single resource counts, unless both objects are new.
     3. So does adding or removing an attribute. One that is missing on both sides is an error.
     4. A path that is spelled in the wrong way finds nothing, and so no change.
     """
