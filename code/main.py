@@ -13547,7 +13547,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
         plan_nodes(plan, failed, read)
     if plan.errors and is_new:  # if the configuration itself has errors, raise those instead
         refuse_invalid(stack.config, plan.deps, causes, is_planned=False)
-    plan.errors += misplaced_moves(plan)
+    plan.errors += [*misplaced_moves(plan), *moves_left_out(plan)]
     # 5. A destroy deletes all objects instead.
     if options.mode == "destroy":
         plan_destroy(plan)
@@ -13656,7 +13656,7 @@ def faulty_moves(causes: Causes) -> Iterator[Diagnostic]:
 
 
 def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
-    """Yield an error if an instance moves away but is still declared, or a move is left out."""
+    """Yield an error if an instance moves away but is still declared."""
     moves = indexed_moves(plan.stack.config)
     if not moves:
         return
@@ -13667,6 +13667,10 @@ def misplaced_moves(plan: Plan) -> Iterator[Diagnostic]:
                              f" now {new}, but it is still declared. Remove the one or the other.",
                              slot.resource.block.spot)
             break
+
+
+def moves_left_out(plan: Plan) -> Iterator[Diagnostic]:
+    """Yield an error if -target or -exclude leaves out a move, also one that no block declares."""
     targets = plan.options.targets
     left_out = [address for pair in sorted(plan.moves.items()) for address in pair
                 if is_part(address, plan.options.excludes)

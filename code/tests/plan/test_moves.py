@@ -32,6 +32,12 @@ class Moves(Engine):
             self.stops(words)
             self.assertEqual("a[0]", self.held())
 
+    def test_a_target_has_to_cover_a_move_that_a_new_count_implies(self):
+        self.applied(thing("a") + thing("b"))
+        self.root(thing("a", "count = 1") + thing("b", "input = 2"))
+        self.stops("-target leaves out a move", "-target=terraform_data.b")
+        self.stops("-exclude leaves out a move", "-exclude=terraform_data.a")
+
     def test_a_target_has_to_cover_both_names(self):
         self.applied(thing("a"))
         self.root(thing("b") + moved("T.a", "T.b"))
