@@ -460,7 +460,7 @@ def walk(deps: Deps, visit: Callable[[str], Any], parallelism: int = USUAL_WORKE
 
 # --- more questions to a graph --------------------------------------------------------
 # reachable({"a": {"b"}, "b": {"c"}}, "a")  ->  {"b", "c"}
-# The reading path uses only ``reachable`` and ``contract``. The rest serves other questions.
+# A first reading needs only ``reachable`` and ``contract``.
 
 LOOPS_A_TANGLE = 20  # the maximum number of loops to list per strongly connected component
 
@@ -1005,7 +1005,8 @@ class Recipe(NamedTuple):
 
     Two unknown values are equal only if their recipes are. An input that is costly and seldom
     needed is a ``partial``. The inputs of a function or an operator are its arguments, in their
-    order. Those of the operations below are a record, which ``inputs_as`` returns.
+    order. Where the inputs have roles that others ask for, they are one of the records below, and
+    ``inputs_as`` returns them.
     """
 
     operation: str
@@ -1348,7 +1349,7 @@ def template_parts(text: str) -> list[TemplatePart]:
 
 
 def trimmed_ends(text: str, literal: TemplatePart) -> tuple[bool, bool]:
-    """Return whether a ~ in the code beside a literal trims its start, and whether its end."""
+    """Return whether a ~ beside a literal trims its start, and whether one trims its end."""
     return text.endswith("~}", 0, literal.start), text.startswith(("${~", "%{~"), literal.end)
 
 
@@ -3615,7 +3616,7 @@ DROPPED = Expression("dropped")  # in place of a value, this leaves it out
 
 
 def with_part(whole: Value, path: Path, part: Value) -> Value:
-    """Return a value with another part at a path, whose last step may be a new key."""
+    """Return a value with another part at a path. Its last key may be new, and DROPPED deletes it."""
     if not path:
         return part
     step, rest = path[0], path[1:]
@@ -20389,7 +20390,7 @@ def how_results_differ(was: Value, becomes: Value) -> int | None:
     if operation == "template" and len(old) == len(new):
         changed = [level for level in map(how_different, old, new) if level]
         return DIFFERS if changed == [DIFFERS] else None
-    if not (inputs_as(IdInputs, was) or inputs_as(IndexInputs, was)):
+    if operation not in ("id", "index"):
         return None
     old_whole, old_key = old
     new_whole, new_key = new
@@ -20472,6 +20473,21 @@ def as_overlookable(difference: Difference) -> Difference:
     """Return a difference that the provider may overlook."""
     weight = {REPLACES: MAY_REPLACE, DIFFERS: MAY_DIFFER}.get(difference.weight, difference.weight)
     return difference._replace(weight=weight)
+
+
+def path_of_drift(value: Value, path: Path) -> Path:
+    """Return the part of a value that the state decides if a path is ignored.
+
+    A list drifts as a whole unless it is written out, as only then are its places known.
+    """
+    for at, step in enumerate(path):
+        if isinstance(value, dict):
+            value = value.get(step)
+        elif type(value) is list and type(step) is int and step < len(value):
+            value = value[step]
+        else:
+            return path[:at]
+    return path
 
 
 class ArgumentRules(NamedTuple):
@@ -20637,8 +20653,8 @@ class ArgumentRules(NamedTuple):
         # 3. A block that comes or goes takes its defaults along, and in a list the provider
         #    compares the blocks place by place. So more may change than the files show.
         if (has_other_number or not is_set and has_moved(old, new)) and self.may_force(path):
-            is_news = all(each.weight < MAY_REPLACE for each in found)
-            return Difference(MAY_REPLACE, path, was, becomes) if is_news else None
+            adds_weight = all(each.weight < MAY_REPLACE for each in found)
+            return Difference(MAY_REPLACE, path, was, becomes) if adds_weight else None
         if level == SAME:
             return None
         each = Difference(self.weight_of(level, path, was, becomes), path, was, becomes)
@@ -20900,7 +20916,7 @@ class Fault(NamedTuple):
 
 
 def keeps_attribute(change: Planned, name: str) -> bool:
-    """Return whether a change leaves an attribute as it is, unless that is what was edited."""
+    """Return whether the provider keeps an attribute during a change, if nobody edits it."""
     if change.action is not Action.UPDATE:
         return change.action is Action.NO_OP
     return not (is_refreshed(change, name) or name in type_row(change.kind).get("renews", ()))
@@ -21772,10 +21788,7 @@ class Forecast:
         released = no_longer_ignored(former.block.body, body.block.body)
         for path in released:
             origin = Origin(f"{address}.{path[0]}", "only the state has")
-            holder, lacking = written_part(was, path)
-            new_key = lacking[:1] if isinstance(holder, dict) else ()
-            was = with_part(was, shared_path(path, was) + new_key,
-                            outside_value(OutsideKind.OBJECT, origin))
+            was = with_part(was, path_of_drift(was, path), outside_value(OutsideKind.OBJECT, origin))
         rules = ArgumentRules(kind, ignored, becomes, self.releases_of(kind), was)
         found = sorted([*rules.differences((), was, becomes), *self.triggers(body, former)],
                        key=lambda each: -each.weight) or list(newly_marked(former, body))
@@ -22435,8 +22448,6 @@ def depends_on_text(config: Config, node: str, pattern: str) -> bool:
     deps, causes = shared_graph(config)
     blocks = map(causes.block_of, {node, *reachable(deps, *{node} & deps.keys())})
     return any(re.search(pattern, str(block.body)) for block in blocks if block)
-
-
 
 
 def with_values(inputs: Inputs, values: Document) -> Inputs:
@@ -26057,7 +26068,7 @@ def place_of_lapsed_comment(
     return None
 
 
-def make_offer(left: Sequence[CheckStop], offer: Paste | None,
+def attach_offer(left: Sequence[CheckStop], offer: Paste | None,
                lapsed: tuple[str, int] | None) -> None:
     """Give the stops of a decision that nothing accepts the comment to paste, and say why."""
     remarks = []
@@ -26093,7 +26104,7 @@ def read_comments(stops: Sequence[CheckStop]) -> None:
                                     for comment, place in by_mark.get(way[stop], {}).items()})
         # 2. If any stop is left, the next comment is for the whole decision.
         if left := [each for each in decision if not each.comment]:
-            make_offer(left, offer_for(decision, marks), place_of_lapsed_comment(decision, idle))
+            attach_offer(left, offer_for(decision, marks), place_of_lapsed_comment(decision, idle))
 
 
 # --- the findings of a stack --------------------------------------------------------------
@@ -26122,6 +26133,7 @@ class Reviewed(NamedTuple):
     problems: list[Diagnostic]
     missing: int = 0  # how many modules were not checked, as their files are missing
     data_sources: int = 0  # how many of the checked blocks are data sources
+    cut_short: int = 0  # in how many stacks a limit has ended the search for errors
 
 
 def reading_errors(config: Config) -> list[Diagnostic]:
@@ -26415,7 +26427,7 @@ def review_as_it_is(config: Config) -> Reviewed:
         errors = [each for each in errors_on_any_state(config) if each not in result.problems]
     except LimitReached as limit:
         errors = []
-        result = result._replace(problems=[*result.problems, Diagnostic(
+        result = result._replace(cut_short=1, problems=[*result.problems, Diagnostic(
             "The search for errors has stopped at a limit",
             f"{limit.diagnostics[0].detail} A real plan may show more.", severity="warning")])
     return result._replace(findings=[*unsilenced(IgnoreComments(config), result.findings),
@@ -26496,7 +26508,8 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
                    key=lambda item: (LEVELS.index(item.level), item.file, item.line, item))
     return Reviewed(order, sum(each.checked for each in modules.values()),
                     list(dict.fromkeys(problems)), sum(each.missing for each in modules.values()),
-                    sum(each.data_sources for each in modules.values()))
+                    sum(each.data_sources for each in modules.values()),
+                    sum(each.cut_short for each in modules.values()))
 
 
 # === STACKS ===========================================================================
@@ -28690,7 +28703,7 @@ class Snapshot:
                       if child and child not in found]
         return found
 
-    def uses_workspace(self, stack: str) -> bool:
+    def refers_to_workspace(self, stack: str) -> bool:
         """Return whether a stack, or a local module that it calls, refers to its workspace."""
         return names_workspace(each.own_text for each in self.modules_in(self.config_of(stack)))
 
@@ -29087,7 +29100,7 @@ def wiring_of(tree: Snapshot) -> Wiring:
 
 def repeated_stacks(tree: Snapshot) -> list[str]:
     """Return the stacks that use terraform.workspace or have more than one .tfvars file."""
-    return sorted(tree.name(stack) for stack in tree.stacks if tree.uses_workspace(stack)
+    return sorted(tree.name(stack) for stack in tree.stacks if tree.refers_to_workspace(stack)
                   or len(tree.layout.variable_files.get(stack, ())) > 1)
 
 
@@ -30707,11 +30720,11 @@ class StackEnvironments:
             else:
                 pairs.append(EnvironmentPair(name, old, None, doubt=doubt_of_rename(name, came)))
             # 3. The edit of a file still counts, if the file is out of use after the same change.
-            if self.has_edited_file_beyond(kept, successors[:1] or self.now):
+            if self.has_edited_file_not_in(kept, successors[:1] or self.now):
                 pairs.append(EnvironmentPair(f"the files that {old.name} had", kept, kept))
         return pairs + [*map(self.newly_declared_pair, came)]
 
-    def has_edited_file_beyond(self, environment: Environment,
+    def has_edited_file_not_in(self, environment: Environment,
                                others: Sequence[Environment]) -> bool:
         """Return whether the change edits a file that an environment has and the others lack."""
         used = {file for each in others for file in each.var_files}
@@ -32744,7 +32757,7 @@ def with_reason_for_doubt(outcome: Outcome, every: Sequence[EnvironmentPair]) ->
         for stake in outcome.unsure_losses if stake.what not in named and run.new])
 
 
-def on_its_own(outcome: Outcome, every: Sequence[EnvironmentPair]) -> Outcome:
+def with_repeated_changes(outcome: Outcome, every: Sequence[EnvironmentPair]) -> Outcome:
     """Undo ``only_news``, for an answer that leaves out the runs which have shown the rest."""
     if not outcome.with_repeats:
         return outcome
@@ -33032,7 +33045,8 @@ class ComparedStack:
         is_whole = not (meant or is_only_elsewhere(pairs, choice.others))
         kept = [each for each in self.outcomes if is_whole or each.run.environment.name in meant]
         if len(kept) < len(self.outcomes):
-            kept = [on_its_own(each, ways_to_run(self.outcomes, self.listed)) for each in kept]
+            every = ways_to_run(self.outcomes, self.listed)
+            kept = [with_repeated_changes(each, every) for each in kept]
         stack = ComparedStack(self.loader, self.plain, kept, self.parts, self.listed)
         stack.short_names = self.short_names
         return stack
@@ -34335,7 +34349,7 @@ class PipelineEdits:
                     for whole, name in re.findall(r'get_env\(\s*"((?:TF_VAR_)?(\w+))"',
                                                   file.settings.text):
                         found.setdefault(name.lower(), []).append((stack, (f"${whole}",)))
-            if self.new.uses_workspace(stack):
+            if self.new.refers_to_workspace(stack):
                 found.setdefault("tf_workspace", []).append((stack, (NO_WORKSPACE.name,)))
         return found
 
@@ -35000,7 +35014,7 @@ def environments_of(binder: Binder, stack: str) -> list[EnvironmentPair]:
     if unit and not any("get_env" in file.settings.text for file in unit.every_file):
         unit = None
     with suppress(ConfigError):  # whoever loads the stack will show the error
-        if tree.uses_workspace(stack):
+        if tree.refers_to_workspace(stack):
             configs = [tree.load(stack, each.latest, with_references=False) for each in found]
             found = [each for pair, config in zip(found, configs)
                      for each in in_workspaces(pair, config, config, listed.presence)]
@@ -35646,7 +35660,7 @@ def judged_change(reviewed: Mapping[str, StackStops], risks: list[Risk],
                   stakes: list[Stake]) -> Judged:
     """Return the answer about a change whose stops the comments have marked."""
     reviews = {name: each.review() for name, each in reviewed.items()}
-    # What an error leaves open is not worth a comment, as to mend that comes first.
+    # What an error leaves open is not worth a comment, because the error has to be mended first.
     broken = {name for name, review in reviews.items() if review.problems}
     parts = [part._replace(offers=()) if part.stack in broken else part
              for part in (each.marked for each in risks)]
@@ -39448,7 +39462,7 @@ SCREEN_WIDTH, SCREEN_HEIGHT = 1080, 790  # what a laptop leaves for the picture,
 BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
 LEAST_SCALE = 0.85  # a picture that has to shrink more than this is hard to read
 MOST_TRIED = 200  # for more boxes than this, only one layout is tried
-MOST_SIGHTS = 60_000  # the straight lines that are tried for the edges of one picture
+MOST_ROW_CHECKS = 60_000  # how often lines of one picture are checked against a row of its boxes
 STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- ", "read": "<= "}
 
 
@@ -39601,10 +39615,10 @@ class Outline(NamedTuple):
 
 
 class Obstacles:
-    """The boxes of a picture, as what its edges have to go round."""
+    """The boxes of a picture, which its edges have to go round."""
 
     def __init__(self, outlines: Iterable[Outline]) -> None:
-        self.sights = MOST_SIGHTS
+        self.checks_left = MOST_ROW_CHECKS
         self.bands: dict[int, list[Outline]] = {}  # by their height in the picture
         for outline in outlines:
             for band in range(outline.top // BOX_HEIGHT, outline.bottom // BOX_HEIGHT + 1):
@@ -39615,7 +39629,7 @@ class Obstacles:
         left, right = sorted((start[0], end[0]))
         step = 1 if end[1] > start[1] else -1
         for band in range(start[1] // BOX_HEIGHT, end[1] // BOX_HEIGHT + step, step):
-            self.sights -= 1
+            self.checks_left -= 1
             met = [(each.met_at(start, end), each) for each in self.bands.get(band, ())
                    if each.left < right and left < each.right]
             if met and min(met)[0] < math.inf:
@@ -39637,11 +39651,12 @@ class Obstacles:
     def way_round(self, start: Point, end: Point) -> list[Point]:
         """Return the points of a short line that meets no box, or [] if none was found in time.
 
-        This is the search A*. It tries first the corner from which the way may be shortest.
+        This is the search A*: it goes on from the corner that promises the shortest way. What is
+        left to go counts one and a half times, which finds a short way sooner than the shortest.
         """
-        ways = [(0.0, 0.0, [start])]  # (the length that it may get, its length, its points)
+        ways = [(0.0, 0.0, [start])]  # (what it promises, its length so far, its points)
         passed = set()
-        while ways and self.sights > 0:
+        while ways and self.checks_left > 0:
             _, length, points = heappop(ways)
             if points[-1] == end:
                 return points
@@ -39730,7 +39745,7 @@ class Sheet:
             other_left + max(other_width // 2, other_width - BOX_GAP), other_top), (0, 1)
 
     def lines(self, deps: Deps) -> dict[Edge, str]:
-        """Return the path of each edge: one curve, or a way round the boxes that this would meet.
+        """Return the path of each edge: one curve if that meets no box, or else a way round.
 
         Short edges come first. So in a huge picture only long ones are left to pass behind boxes.
         """
@@ -39742,7 +39757,7 @@ class Sheet:
             half_x, half_y = (x + last_x) // 2, (y + last_y) // 2
             controls = ((x, half_y), (last_x, half_y)) if down else ((half_x, y), (half_x, last_y))
             found[edge] = "M{} {} C{} {} {} {} {} {}".format(*start, *controls[0], *controls[1], *end)
-            if boxes.sights < 0 or with_room.sights < 0:
+            if boxes.checks_left < 0 or with_room.checks_left < 0:
                 continue
             points = points_on_curve(start, *controls, end)
             if any(map(boxes.first_in_way, points, points[1:])):
@@ -42975,8 +42990,9 @@ def review_files(context: Setting) -> ReviewAnswer:
     result = merged_reviews((directory, review_as_it_is(load())) for directory, load in asked.stacks)
     number = len(asked.stacks)
     scope = ReviewScope(number if number > max(1, len(context.arguments)) else None, asked.absent)
+    lacking = result.missing + result.cut_short + asked.absent
     return ReviewAnswer(with_problems_between(result, asked.problems), scope, asked.facts,
-                        unchecked=result.missing + asked.absent if context.options["strict"] else 0)
+                        unchecked=lacking if context.options["strict"] else 0)
 
 
 def with_problems_between(result: Reviewed, problems: list[Diagnostic]) -> Reviewed:
@@ -44044,8 +44060,8 @@ COMMANDS = {
     "untaint": Command(cmd_untaint, "ADDRESS", f"{LOCKING} {WRITING}"),
     "timings": Command(cmd_timings, "[LOG]", "json trace"),
     "version": Command(cmd_version, "", "json")}
-# A command reads these options only to refuse them with a reason, or because they change nothing.
-# Neither the help nor the Tab key offers them.
+# A command reads these options only to refuse them with a reason, or, as with "destroy -destroy",
+# because it does that anyway. Neither the help nor the Tab key offers them.
 UNLISTED_OPTIONS = {"destroy": ("destroy", "refresh-only", "replace"), "init": ("from-module",)}
 OPTIONS_IN_OTHER_WORDS = {  # what the help says of an option that means something else here
     "order": {"destroy": "Answer for a destroy; nothing is destroyed"},
@@ -44152,7 +44168,7 @@ def help_text(name: str) -> str:
     rows = {option + each.shown: each.about.format(", ".join(FORMATS_OF[name]))
             for option, each in offered_options(name).items()}
     width = max(18, *map(len, rows))
-    lines = [f"  -{usage:<{width}} {text}" for usage, text in rows.items()]
+    lines = [f"  -{option:<{width}} {text}" for option, text in rows.items()]
     examples = [f"  minigraph {name} {words}" for words in EXAMPLES_OF_USE[name]]
     return text_of([usage, "", *about, "", *lines, "", "For example:", *examples])
 

@@ -113,6 +113,10 @@ class AnEditedArgument(Tabled):
             aws_instance: tags = { a = «1¦2» }; lifecycle { ignore_changes = [tags["a"]] }  ->  nothing
             aws_instance: tags = { b = «1¦2» }; lifecycle { ignore_changes = [tags["a"]] }  ->  update""")
 
+    def test_a_list_that_a_function_makes_has_drifted_as_a_whole_if_an_element_was_ignored(self):
+        groups = 'security_groups = tolist(["x", "y"«¦, "z"»])'
+        self.check({block("aws_instance.a", groups, lifecycle("«ignore_changes = [security_groups[0]]¦»")): "replace? a"})
+
     def test_the_settings_of_the_provider_count(self):
         objects = block("aws_vpc.a") + block("aws_route.b") + block("aws_vpc.c", "tags = { team = 0 }")
         self.check({block('provider "aws"', block("default_tags", "tags = { team = «1¦2» }")) + objects: "update a",

@@ -138,7 +138,7 @@ class TheLayout(Page):
 
     def test_beyond_the_limit_of_work_each_edge_is_still_drawn(self):
         drawn = main.Drawn({"x_y.a": set(), "x_y.b": {"x_y.a"}, "x_y.c": {"x_y.a", "x_y.b"}})
-        with mock.patch("main.MOST_SIGHTS", 1):
+        with mock.patch("main.MOST_ROW_CHECKS", 1):
             picture = main.render_svg(drawn, "")
         self.assertEqual((3, 1), (picture.count("data-link"), len(edges_through_boxes(picture))))
 

@@ -52,8 +52,8 @@ class TheSizeOfAValue(Values):
     def test_a_review_that_a_limit_cuts_short_says_so(self):
         self.root(block("x_y.a"))
         with mock.patch("main.Forecast.try_affected_values", side_effect=main.LimitReached("Too much", "It is 3.")):
-            result = self.run_main("review")
-        self.assertEqual(0, result.status)
+            result, strict = self.run_main("review"), self.run_main("review", "-strict")
+        self.assertEqual((0, 3), (result.status, strict.status))
         self.assertIn("The search for errors has stopped at a limit\n\nIt is 3. A real plan may show more.", result.err)
 
 
