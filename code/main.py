@@ -30362,6 +30362,18 @@ class EnvironmentPair(NamedTuple):
             return f"{key} with {self.short_name}"
         return "-".join(dict.fromkeys(filter(None, [self.short_name, key])))
 
+    def is_run_of(self, whole: EnvironmentPair) -> bool:
+        """Return whether it is another environment with more inputs, as prod-us is to prod.
+
+        Those may be a workspace, a value of get_env(), or a file that is perhaps used with it.
+        """
+        own, theirs = self.latest, whole.latest
+        files, their_files = ({*each.var_files} - {NO_FILE} for each in (own, theirs))
+        is_combined = self.sureness is Sureness.POSSIBLE and set() < their_files < files
+        return ((files == their_files or is_combined) and own.block == theirs.block
+                and own.vars == theirs.vars and theirs.workspace in ("", own.workspace)
+                and {*theirs.env} <= {*own.env})
+
     def at_most(self, sureness: Sureness) -> EnvironmentPair:
         """Return the same pair, unless it is surer than this."""
         return self._replace(sureness=max(self.sureness, sureness))
@@ -30398,6 +30410,16 @@ def meant_by(name: str, pairs: Sequence[EnvironmentPair]) -> list[EnvironmentPai
     named = pairs if any(each.name for each in pairs) else []
     return [each for each in named if name in each.names] or [
         each for each in named if name in parts_of(each)]
+
+
+def runs_meant_by(name: str, pairs: Sequence[EnvironmentPair]) -> set[str]:
+    """Return the long names of all that a check in one environment has to cover."""
+    meant = meant_by(name, pairs)
+    # If "default" is the name of a workspace, it does not stand for all runs without a file.
+    wholes = {each.name: each for each in meant if each.name} or {"": each for each in meant}
+    return {each.name for each in meant} | {
+        each.name for each in pairs
+        if stem_of(each.name) == name or any(map(each.is_run_of, wholes.values()))}
 
 
 def is_only_elsewhere(pairs: Iterable[EnvironmentPair], others: Collection[str]) -> bool:
@@ -33041,7 +33063,7 @@ class ComparedStack:
         """Return the stack in one environment. If we cannot tell which that is, all of them stay."""
         pairs = [*(each.run.environment for each in self.outcomes), *self.listed.every,
                  *choice.by_stack.get(self.pair.stack, ())]
-        meant = {each.name for each in meant_by(choice.name, pairs)}
+        meant = runs_meant_by(choice.name, pairs)
         is_whole = not (meant or is_only_elsewhere(pairs, choice.others))
         kept = [each for each in self.outcomes if is_whole or each.run.environment.name in meant]
         if len(kept) < len(self.outcomes):

@@ -162,3 +162,47 @@ class OneThatRepeatsAnother(Specs, Committed):
         self.assertNotIn('"zdev"', self.run_main("diff", "HEAD").out)
         self.assertIn('bucket "dev" -> "zdev"', self.run_main("diff", "HEAD", "-environment=default").out)
         self.assertEqual(2, self.run_main("review", "-since=HEAD", "-environment=default").status)
+
+
+class OneWithSeveralRuns(Specs, Committed):
+    """The check in one environment covers each run that is made of it."""
+
+    FILES = {"dev.tfvars": 'name = "dev"', "prod.tfvars": 'name = "prod"'}
+    TABLE = block("locals", 'regions = { eu = "e", us = "u" }')
+
+    def runs_at_stake(self, files, path, old, new, name="prod"):
+        """Return the short names of the runs that replace something, or may, after one edit."""
+        self.commit(files)
+        self.files({path: files[path].replace(old, new)})
+        found = json.loads(self.run_main("diff", "HEAD", "-json", f"-environment={name}").out)
+        self.assertNotEqual("pass", found["verdict"])
+        short = {each["name"]: each["short_name"] for each in found["environments"]}
+        return sorted(short[each["environment"]] for each in found["changes"])
+
+    def by_workspace(self):
+        return self.TABLE + STACK.replace("= var.name", '= "${var.name}${local.regions[terraform.workspace]}"')
+
+    def test_its_file_may_be_used_in_several_workspaces(self):
+        self.assertEqual(["prod-us"], self.runs_at_stake({**self.FILES, "main.tf": self.by_workspace()}, "main.tf", '"u"', '"v"'))
+
+    def test_so_may_its_block_in_the_settings(self):
+        settings = "".join(block(f'environment "{name}"', 'stacks = ["."]', f'vars = {{ name = "{name}" }}')
+                           for name in ("dev", "prod"))
+        self.assertEqual(["prod-us"], self.runs_at_stake({".minigraph.hcl": settings, "main.tf": self.by_workspace()},
+                                                         "main.tf", '"u"', '"v"'))
+
+    def test_a_unit_may_split_it_by_a_variable_of_the_shell(self):
+        files = {**self.FILES, "terragrunt.hcl": self.TABLE + 'inputs = { region = local.regions[get_env("R")] }',
+                 "main.tf": block('variable "region"') + STACK.replace("= var.name", '= "${var.name}${var.region}"')}
+        self.assertEqual(["prod-us"], self.runs_at_stake(files, "terragrunt.hcl", '"u"', '"v"'))
+
+    def test_its_file_may_be_combined_with_another(self):
+        text = "".join(block(f'variable "{name}"', 'default = "x"') for name in ("name", "region"))
+        files = {**{f"env/{path}": line for path, line in self.FILES.items()},
+                 "region/us.tfvars": 'region = "u"', "region/eu.tfvars": 'region = "e"',
+                 "main.tf": text + block("aws_s3_bucket.a", 'bucket = "${var.name}${var.region}"')}
+        self.assertEqual(["prod-region-us"], self.runs_at_stake(files, "region/us.tfvars", '"u"', '"v"'))
+
+    def test_default_also_means_a_file_of_that_name(self):
+        files = {**self.FILES, "main.tf": STACK, "terraform.tfvars": 'name = "t"', "default.tfvars": 'name = "d"'}
+        self.assertEqual(["default.tfvars"], self.runs_at_stake(files, "default.tfvars", '"d"', '"e"', "default"))
