@@ -6410,6 +6410,7 @@ class Evaluator:
         """Evaluate all templates in a value. On failure, ``error.trail`` locates the template."""
         if isinstance(value, str):
             try:
+                check_size(len(value))
                 return self.template(value, bound) if "{" in value else composed(value)
             except MinigraphError as error:
                 error.trail = list(path)
@@ -28705,7 +28706,10 @@ class Snapshot:
 
     def refers_to_workspace(self, stack: str) -> bool:
         """Return whether a stack, or a local module that it calls, refers to its workspace."""
-        return names_workspace(each.own_text for each in self.modules_in(self.config_of(stack)))
+        texts = [each.own_text for each in self.modules_in(self.config_of(stack))]
+        if unit := self.unit_in(stack):
+            texts += filter(None, unit.generated.values())
+        return names_workspace(texts)
 
     @cached_for_one_command
     def config_of(self, stack: str) -> Config:
@@ -39484,7 +39488,8 @@ SCREEN_WIDTH, SCREEN_HEIGHT = 1080, 790  # what a laptop leaves for the picture,
 BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
 LEAST_SCALE = 0.85  # a picture that has to shrink more than this is hard to read
 MOST_TRIED = 200  # for more boxes than this, only one layout is tried
-MOST_ROW_CHECKS = 60_000  # how often lines of one picture are checked against a row of its boxes
+MOST_ROW_CHECKS = 500_000  # how often lines of one picture are checked against a row of its boxes
+MOST_UNTANGLED = 500  # with more boxes, those would not be enough anyway, so it gets only a tenth
 STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- ", "read": "<= "}
 
 
@@ -39639,8 +39644,8 @@ class Outline(NamedTuple):
 class Obstacles:
     """The boxes of a picture, which its edges have to go round."""
 
-    def __init__(self, outlines: Iterable[Outline]) -> None:
-        self.checks_left = MOST_ROW_CHECKS
+    def __init__(self, outlines: Sequence[Outline]) -> None:
+        self.checks_left = MOST_ROW_CHECKS // (1 if len(outlines) <= MOST_UNTANGLED else 10)
         self.bands: dict[int, list[Outline]] = {}  # by their height in the picture
         for outline in outlines:
             for band in range(outline.top // BOX_HEIGHT, outline.bottom // BOX_HEIGHT + 1):
@@ -39744,9 +39749,9 @@ class Sheet:
     def obstacles(self, room: Point) -> Obstacles:
         """Return all boxes, each with some room beside it and above and below it."""
         beside, above = room
-        return Obstacles(
+        return Obstacles([
             Outline(left - beside, top - above, left + label.width + beside, top + BOX_HEIGHT + above)
-            for node, label in self.labels.items() for left, top in [self.place(node)])
+            for node, label in self.labels.items() for left, top in [self.place(node)]])
 
     def ends(self, node: str, need: str) -> tuple[Point, Point, Point]:
         """Return where an edge leaves a box, where it meets the other, and its direction there."""
@@ -43999,7 +44004,7 @@ OPTIONS = {
     "all": Option("Show everything: all names, all paths, minor findings"),
     "auto-approve": Option("Accepted for scripts; minigraph never asks", "=true", True, yes_or_no),
     "backend": Option("Do not look where the state is", "=false", True, yes_or_no),
-    "backend-config": Option("Refused if there is a backend; write it there", "=TEXT", [], str),
+    "backend-config": Option("Refused for a local backend; write it there", "=TEXT", [], str),
     "backup": Option("Where to keep the old state; - for no backup", "=FILE", "", str),
     "compact-warnings": Option("Show only the first line of each warning"),
     "depth": Option("With -focus: at most N arrows away; all by default", "=N", 0, whole_number),

@@ -136,6 +136,11 @@ class TheLayout(Page):
             self.assertEqual(sum(map(len, deps.values())), picture.count("data-link"))
             self.assertEqual([], edges_through_boxes(picture), seed)
 
+    def test_nor_does_one_of_the_long_edges_beside_a_chain(self):
+        deps = {f"x_y.a{at}": {f"var.v{at}", *[f"x_y.a{at - 1}"][:at]} for at in range(100)}
+        picture = main.render_svg(main.Drawn({**deps, **{f"var.v{at}": set() for at in range(100)}}), "")
+        self.assertEqual([], edges_through_boxes(picture))
+
     def test_beyond_the_limit_of_work_each_edge_is_still_drawn(self):
         drawn = main.Drawn({"x_y.a": set(), "x_y.b": {"x_y.a"}, "x_y.c": {"x_y.a", "x_y.b"}})
         with mock.patch("main.MOST_ROW_CHECKS", 1):

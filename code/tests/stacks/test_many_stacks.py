@@ -163,6 +163,11 @@ class KeysTell(Many):
                     "b/a.tf": keeps("b", 'variable "workspace" {}\nlocals {\n  name = var.workspace\n}\n')})
         self.assertIn("or variable file:\n    a\n", self.run_main("order").err)
 
+    def test_or_a_file_that_terragrunt_generates(self) -> None:
+        self.files({"a/a.tf": keeps("a"), "b/a.tf": keeps("b"),
+                    "a/terragrunt.hcl": 'generate "g" {\n  path = "g.tf"\n  contents = "locals { w = terraform.workspace }"\n}\n'})
+        self.assertIn("or variable file:\n    a\n", self.run_main("order").err)
+
     def test_who_reads_its_own_state_does_not_wait_for_itself(self) -> None:
         self.assertEqual("", self.drawn({"vpc/a.tf": keeps("v", reads('"v"'))}))
 

@@ -49,6 +49,11 @@ class TheSizeOfAValue(Values):
             self.done("plan", "-var=v=" + "a" * 1000)
             self.assertIn("Error: Value too large", self.run_main("plan", "-var=v=" + "a" * 1001).err)
 
+    def test_and_an_argument_that_is_written_out(self):
+        self.root(block("terraform_data.a", f'input = "{"a" * 1001}"'))
+        with mock.patch("main.MAX_VALUE_SIZE", 1000):
+            self.assertIn("Error: Value too large", self.run_main("plan").err)
+
     def test_a_review_that_a_limit_cuts_short_says_so(self):
         self.root(block("x_y.a"))
         with mock.patch("main.Forecast.try_affected_values", side_effect=main.LimitReached("Too much", "It is 3.")):
