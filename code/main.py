@@ -10793,7 +10793,7 @@ TERRAFORM_VERSION = "1.11.4"  # state files and JSON output have the format of t
 TOFU_VERSION = "1.11.5"  # the engine behaves like this release, and like these of the providers
 PROVIDER_RELEASES = {"hashicorp/local": "2.9.0", "hashicorp/random": "3.9.0",
                      "hashicorp/time": "0.14.0", "": ""}  # the last one is built in
-VERSION = "1.9.0"  # minigraph's own version, also used in the package metadata
+VERSION = "1.9.1"  # minigraph's own version, also used in the package metadata
 
 
 class Instance(NamedTuple):
@@ -30420,10 +30420,10 @@ def runs_meant_by(name: str, pairs: Sequence[EnvironmentPair]) -> set[str]:
     """Return the long names of all that a check in one environment has to cover."""
     meant = meant_by(name, pairs)
     # If "default" is the name of a workspace, it does not stand for all runs without a file.
-    wholes = {each.name: each for each in meant if each.name} or {"": each for each in meant}
+    wholes = [each for each in meant if each.name] or meant
     return {each.name for each in meant} | {
         each.name for each in pairs
-        if stem_of(each.name) == name or any(map(each.is_run_of, wholes.values()))}
+        if stem_of(each.name) == name or any(map(each.is_run_of, wholes))}
 
 
 def is_only_elsewhere(pairs: Iterable[EnvironmentPair], others: Collection[str]) -> bool:
@@ -39489,7 +39489,7 @@ BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
 LEAST_SCALE = 0.85  # a picture that has to shrink more than this is hard to read
 MOST_TRIED = 200  # for more boxes than this, only one layout is tried
 MOST_ROW_CHECKS = 500_000  # how often lines of one picture are checked against a row of its boxes
-MOST_UNTANGLED = 500  # with more boxes, those would not be enough anyway, so it gets only a tenth
+MOST_UNTANGLED = 600  # for more edges that is not enough anyway, so they get only a tenth of it
 STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- ", "read": "<= "}
 
 
@@ -39644,8 +39644,8 @@ class Outline(NamedTuple):
 class Obstacles:
     """The boxes of a picture, which its edges have to go round."""
 
-    def __init__(self, outlines: Sequence[Outline]) -> None:
-        self.checks_left = MOST_ROW_CHECKS // (1 if len(outlines) <= MOST_UNTANGLED else 10)
+    def __init__(self, outlines: Iterable[Outline], checks: int) -> None:
+        self.checks_left = checks
         self.bands: dict[int, list[Outline]] = {}  # by their height in the picture
         for outline in outlines:
             for band in range(outline.top // BOX_HEIGHT, outline.bottom // BOX_HEIGHT + 1):
@@ -39695,6 +39695,13 @@ class Obstacles:
         return []
 
 
+def is_straight(before: Point, point: Point, after: Point) -> bool:
+    """Return whether a line goes on through a point without a turn."""
+    (x, y), (next_x, next_y) = ((to[0] - at[0], to[1] - at[1])
+                                for at, to in ((before, point), (point, after)))
+    return x * next_y == y * next_x and x * next_x + y * next_y > 0
+
+
 def rounded_line(points: Sequence[Point]) -> str:
     """Return the path of an SVG that leads through some points, with round corners."""
     def towards(corner: Point, other: Point) -> str:
@@ -39702,8 +39709,9 @@ def rounded_line(points: Sequence[Point]) -> str:
         return " ".join(str(round(at + (to - at) * share)) for at, to in zip(corner, other))
     line = "M{} {}".format(*points[0])
     for before, corner, after in zip(points, points[1:], points[2:]):
-        control = "{} {}".format(*corner)
-        line += f" L{towards(corner, before)} C{control} {control} {towards(corner, after)}"
+        if not is_straight(before, corner, after):
+            control = "{} {}".format(*corner)
+            line += f" L{towards(corner, before)} C{control} {control} {towards(corner, after)}"
     return line + " L{} {}".format(*points[-1])
 
 
@@ -39746,12 +39754,12 @@ class Sheet:
         left, top = self.frames[name].places[node]
         return self.corners[name][0] + left, self.corners[name][1] + top
 
-    def obstacles(self, room: Point) -> Obstacles:
+    def obstacles(self, room: Point, checks: int) -> Obstacles:
         """Return all boxes, each with some room beside it and above and below it."""
         beside, above = room
         return Obstacles([
             Outline(left - beside, top - above, left + label.width + beside, top + BOX_HEIGHT + above)
-            for node, label in self.labels.items() for left, top in [self.place(node)]])
+            for node, label in self.labels.items() for left, top in [self.place(node)]], checks)
 
     def ends(self, node: str, need: str) -> tuple[Point, Point, Point]:
         """Return where an edge leaves a box, where it meets the other, and its direction there."""
@@ -39776,8 +39784,9 @@ class Sheet:
 
         Short edges come first. So in a huge picture only long ones are left to pass behind boxes.
         """
-        boxes, with_room = self.obstacles((0, 0)), self.obstacles(self.room)
         ends = {(node, need): self.ends(node, need) for node in deps for need in deps[node]}
+        checks = MOST_ROW_CHECKS if len(ends) <= MOST_UNTANGLED else MOST_ROW_CHECKS // 10
+        boxes, with_room = self.obstacles((0, 0), checks), self.obstacles(self.room, checks)
         found = {}
         for edge in sorted(ends, key=lambda edge: (math.dist(*ends[edge][:2]), edge)):
             (x, y), (last_x, last_y), (across, down) = start, end, _ = ends[edge]

@@ -164,8 +164,8 @@ class KeysTell(Many):
         self.assertIn("or variable file:\n    a\n", self.run_main("order").err)
 
     def test_or_a_file_that_terragrunt_generates(self) -> None:
-        self.files({"a/a.tf": keeps("a"), "b/a.tf": keeps("b"),
-                    "a/terragrunt.hcl": 'generate "g" {\n  path = "g.tf"\n  contents = "locals { w = terraform.workspace }"\n}\n'})
+        unit = 'generate "g" {\n  path = "g.tf"\n  contents = "locals { w = terraform.workspace }"\n}\n'
+        self.files({"a/a.tf": keeps("a"), "b/a.tf": keeps("b"), "a/terragrunt.hcl": unit})
         self.assertIn("or variable file:\n    a\n", self.run_main("order").err)
 
     def test_who_reads_its_own_state_does_not_wait_for_itself(self) -> None:
