@@ -13532,7 +13532,7 @@ def make_plan(stack: Stack, state: State, options: PlanOptions, read: Read, cwd:
     evaluates = options.mode != "destroy" or (options.refresh and not state.holds_nothing())
     is_new = files is None
     # 1. The graph comes first. The check raises an error for a loop or a wrong name. A saved plan
-    #    has passed it when it was made, and a stricter release must not refuse it now.
+    #    passed that check when it was made, and a stricter release must not refuse it now.
     plan.deps, causes = config_graph(stack.config)
     if is_new:
         plan.warnings += check_before_planning(plan, causes, evaluates)
@@ -13784,10 +13784,10 @@ def plan_warnings(plan: Plan) -> list[Diagnostic]:
     found += blocked_moves(plan)
     others = sorted(carried_address(entry) for entry in plan.prior.foreign
                     if entry["mode"] == "managed" and entry["instances"])
-    for address in others:
-        if plan.mode == "normal" and without_keys(address) in plan.stack.resources:
-            raise ConfigError(f"minigraph cannot plan {address}", "In the state, each of its"
-                              " instances has a provider of its own. Apply once with tofu first.")
+    declared_too = [address for address in others if without_keys(address) in plan.stack.resources]
+    if declared_too and plan.mode == "normal":
+        raise ConfigError(f"minigraph cannot plan {declared_too[0]}", "In the state, each of its"
+                          " instances has a provider of its own. Apply once with tofu first.")
     if others:
         found.append(Diagnostic(
             "Objects left alone", f"These objects stay as they are: {some(others, 3)}. minigraph"
@@ -20479,7 +20479,8 @@ def as_overlookable(difference: Difference) -> Difference:
 def path_of_drift(value: Value, path: Path) -> Path:
     """Return the part of a value that the state decides if a path is ignored.
 
-    A list drifts as a whole unless it is written out, as only then are its places known.
+    A list drifts as a whole unless it is written out, because we do not know where the elements of
+    a computed list stand.
     """
     for at, step in enumerate(path):
         if isinstance(value, dict):
@@ -20924,7 +20925,7 @@ def keeps_attribute(change: Planned, name: str) -> bool:
 
 
 def renewed_attribute(change: Planned, name: str, is_block: bool) -> Unknown:
-    """Return an attribute that a change does not keep. Of some, a plan may still know the value."""
+    """Return an attribute that a change may renew, marked as sure only if no plan can know it."""
     may_stay = change.action is Action.UPDATE and is_refreshed(change, name)
     is_sure = not (is_block or may_stay) and is_surely_unknown(change, name)
     return new_attribute(change.address, name, is_sure)
@@ -26054,9 +26055,9 @@ def mark_by_comments(stop: CheckStop, printed: Mapping[IgnoreComment, tuple[str,
 def place_of_lapsed_comment(
         decision: Sequence[CheckStop],
         idle: Mapping[IgnoreComments, list[IgnoreComment]]) -> tuple[str, int] | None:
-    """Return where a printed comment is for only some stops of a decision, or for what is gone.
+    """Return the place of a printed comment that no longer fits a decision, if there is one.
 
-    The ``idle`` comments are those with a mark that no stop has.
+    Either it accepts only some of the stops, or it is ``idle``, which means that no stop has its mark.
     """
     for stop in decision:
         if stop.comment and stop.comment.marks:
@@ -26070,8 +26071,8 @@ def place_of_lapsed_comment(
 
 
 def attach_offer(left: Sequence[CheckStop], offer: Paste | None,
-               lapsed: tuple[str, int] | None) -> None:
-    """Give the stops of a decision that nothing accepts the comment to paste, and say why."""
+                 lapsed: tuple[str, int] | None) -> None:
+    """Offer a comment to paste for the stops that are ``left``, and say if an earlier one lapsed."""
     remarks = []
     if lapsed:
         remarks.append(f"The comment at {lapsed[0]}:{lapsed[1]} has lapsed, as the stakes have"
@@ -30367,9 +30368,9 @@ class EnvironmentPair(NamedTuple):
         return "-".join(dict.fromkeys(filter(None, [self.short_name, key])))
 
     def is_run_of(self, whole: EnvironmentPair) -> bool:
-        """Return whether it is another environment with more inputs, as prod-us is to prod.
+        """Return whether this is one way to run ``whole``, as prod-us is one way to run prod.
 
-        Those may be a workspace, a value of get_env(), or a file that is perhaps used with it.
+        It may add a workspace or a value of get_env(). If it is only possible, it may add files.
         """
         own, theirs = self.latest, whole.latest
         files, their_files = ({*each.var_files} - {NO_FILE} for each in (own, theirs))
@@ -32111,7 +32112,7 @@ class Outcome(NamedTuple):
     deciding: DecidingValues | None = None
     trials: tuple[tuple[str, Outcome], ...] = ()  # the other ways to run it, each with its name
     own_losses: frozenset[str] = frozenset()  # the blocks that such a trial loses for a cause of its own
-    with_repeats: Outcome | None = None  # the same before it lost the changes that other runs show
+    with_repeats: Outcome | None = None  # this outcome as it was before ``only_news`` shortened it
 
     @property
     def worst(self) -> WorstCase | None:
@@ -32784,7 +32785,7 @@ def with_reason_for_doubt(outcome: Outcome, every: Sequence[EnvironmentPair]) ->
 
 
 def with_repeated_changes(outcome: Outcome, every: Sequence[EnvironmentPair]) -> Outcome:
-    """Undo ``only_news``, for an answer that leaves out the runs which have shown the rest."""
+    """Put back what ``only_news`` took out, because the runs that showed it are now left out."""
     if not outcome.with_repeats:
         return outcome
     whole = with_reason_for_doubt(outcome.with_repeats, every)
@@ -35666,7 +35667,8 @@ def losses_in_other_runs(reviewed: Mapping[str, StackStops],
                          shown: list[Stake]) -> tuple[list[Risk], list[Stake]]:
     """Return the losses in runs that the answer leaves out, as a ``shown`` stake speaks for them.
 
-    The first are stops of their own. The second only follow from a loss that is shown.
+    The first list has those that are stops of their own. Those in the second list only follow from
+    a loss that is shown.
     """
     by_stack = grouped(shown, lambda each: each.stack)
     unsaid: list[Risk] = []
@@ -39488,8 +39490,9 @@ SCREEN_WIDTH, SCREEN_HEIGHT = 1080, 790  # what a laptop leaves for the picture,
 BOX_HEIGHT, BOX_GAP, WAVE_GAP, FRAME_MARGIN = 36, 14, 24, 10
 LEAST_SCALE = 0.85  # a picture that has to shrink more than this is hard to read
 MOST_TRIED = 200  # for more boxes than this, only one layout is tried
-MOST_ROW_CHECKS = 500_000  # how often lines of one picture are checked against a row of its boxes
-MOST_UNTANGLED = 600  # for more edges that is not enough anyway, so they get only a tenth of it
+MOST_ROW_CHECKS = 500_000  # how often the lines of one picture are checked against a row of boxes
+# A picture with more edges than this would use up its checks anyway, so it gets a tenth of them.
+MOST_UNTANGLED = 600
 STEP_SIGNS = {"create": "+ ", "update": "~ ", "destroy": "- ", "read": "<= "}
 
 
@@ -39621,7 +39624,7 @@ Point = tuple[int, int]
 
 
 class Outline(NamedTuple):
-    """A box with the room around it. A line may run along its sides, but not between them."""
+    """A box with the room around it. A line may run along its border, but may not cross it."""
 
     left: int
     top: int
@@ -39629,7 +39632,7 @@ class Outline(NamedTuple):
     bottom: int
 
     def met_at(self, start: Point, end: Point) -> float:
-        """Return after which share of its length a line enters the box, or infinity for never."""
+        """Return how far along a line it enters the box, from 0 to 1, or infinity if it misses."""
         enters, leaves = 0.0, 1.0
         for low, high, first, last in ((self.left, self.right, start[0], end[0]),
                                        (self.top, self.bottom, start[1], end[1])):
@@ -39659,8 +39662,9 @@ class Obstacles:
             self.checks_left -= 1
             met = [(each.met_at(start, end), each) for each in self.bands.get(band, ())
                    if each.left < right and left < each.right]
-            if met and min(met)[0] < math.inf:
-                return min(met)[1]
+            share, nearest = min(met, default=(math.inf, None))
+            if share < math.inf:
+                return nearest
         return None
 
     def next_points(self, point: Point, end: Point) -> Iterator[Point]:
@@ -39676,10 +39680,11 @@ class Obstacles:
                 aims += product((outline.left, outline.right), (outline.top, outline.bottom))
 
     def way_round(self, start: Point, end: Point) -> list[Point]:
-        """Return the points of a short line that meets no box, or [] if none was found in time.
+        """Return the points of a short line that meets no box, or [] if the checks run out.
 
-        This is the search A*: it goes on from the corner that promises the shortest way. What is
-        left to go counts one and a half times, which finds a short way sooner than the shortest.
+        This is the search A*: it goes on from the corner that promises the shortest way. The
+        distance that is left counts one and a half times. That makes the search quicker, although
+        the way that it finds may not be the shortest.
         """
         ways = [(0.0, 0.0, [start])]  # (what it promises, its length so far, its points)
         passed = set()
@@ -39697,9 +39702,11 @@ class Obstacles:
 
 def is_straight(before: Point, point: Point, after: Point) -> bool:
     """Return whether a line goes on through a point without a turn."""
-    (x, y), (next_x, next_y) = ((to[0] - at[0], to[1] - at[1])
-                                for at, to in ((before, point), (point, after)))
-    return x * next_y == y * next_x and x * next_x + y * next_y > 0
+    x, y = point[0] - before[0], point[1] - before[1]
+    next_x, next_y = after[0] - point[0], after[1] - point[1]
+    is_parallel = x * next_y == y * next_x
+    goes_forward = x * next_x + y * next_y > 0
+    return is_parallel and goes_forward
 
 
 def rounded_line(points: Sequence[Point]) -> str:
@@ -39757,9 +39764,12 @@ class Sheet:
     def obstacles(self, room: Point, checks: int) -> Obstacles:
         """Return all boxes, each with some room beside it and above and below it."""
         beside, above = room
-        return Obstacles([
-            Outline(left - beside, top - above, left + label.width + beside, top + BOX_HEIGHT + above)
-            for node, label in self.labels.items() for left, top in [self.place(node)]], checks)
+        outlines = []
+        for node, label in self.labels.items():
+            left, top = self.place(node)
+            right, bottom = left + label.width, top + BOX_HEIGHT
+            outlines.append(Outline(left - beside, top - above, right + beside, bottom + above))
+        return Obstacles(outlines, checks)
 
     def ends(self, node: str, need: str) -> tuple[Point, Point, Point]:
         """Return where an edge leaves a box, where it meets the other, and its direction there."""
@@ -42082,7 +42092,10 @@ def drawn_steps(steps: StepGraph, with_all_edges: bool) -> Drawn:
 
 def graph_of_resources(context: Setting, drawn: Drawn, root: ModuleInstance | None, causes: Causes,
                        data: bool) -> Drawn:
-    """Reduce the graph of all blocks to its resources. With a ``root``, to those with instances."""
+    """Reduce the graph of all blocks to its resources.
+
+    If a ``root`` is given, it tells which of them have no instances, and those are left out too.
+    """
     whole = drawn.deps
     turned = of_destroy(context.options)
     shows_data = data and not turned and context.options["format"] != "html"
