@@ -26521,8 +26521,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable
 #   fetching:      Downloads, release_text
 #   environments:  OWN_SETTINGS, NO_ENVIRONMENT, UsedEnvironment, InputsUsed, inputs_text,
-#                  Environment, chosen_environments, environment_names, compared_stacks,
-#                  choice_in_change
+#                  Environment, chosen_environments, environment_names, stacks_as_they_are_run
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED
 #   a change:      revisions_of, Revisions, listed_runs, observed_runs, comparison_of, Comparison,
 #                  own_stack, ComparedStack, order_change, OrderChange, Told, new_errors,
@@ -32784,17 +32783,6 @@ def with_reason_for_doubt(outcome: Outcome, every: Sequence[EnvironmentPair]) ->
         for stake in outcome.unsure_losses if stake.what not in named and run.new])
 
 
-def with_repeated_changes(outcome: Outcome, every: Sequence[EnvironmentPair]) -> Outcome:
-    """Put back what ``only_news`` took out, because the runs that showed it are now left out."""
-    if not outcome.with_repeats:
-        return outcome
-    whole = with_reason_for_doubt(outcome.with_repeats, every)
-    told = {(part.kind, part.address, part.reason) for part in whole.not_compared}
-    later = [part for part in outcome.not_compared
-             if (part.kind, part.address, part.reason) not in told]
-    return outcome._replace(change=whole.change, not_compared=whole.not_compared + later)
-
-
 def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> list[Outcome]:
     """Return the outcomes of a stack, where one that is unnamed or unsure repeats nothing."""
     ordered = sorted(outcomes, key=lambda each: each.run.is_possible)
@@ -33071,10 +33059,16 @@ class ComparedStack:
         meant = runs_meant_by(choice.name, pairs)
         is_whole = not (meant or is_only_elsewhere(pairs, choice.others))
         kept = [each for each in self.outcomes if is_whole or each.run.environment.name in meant]
+        # A run that is left out no longer speaks for the others, so they get their changes back.
         if len(kept) < len(self.outcomes):
             every = ways_to_run(self.outcomes, self.listed)
-            kept = [with_repeated_changes(each, every) for each in kept]
-        stack = ComparedStack(self.loader, self.plain, kept, self.parts, self.listed)
+            kept = [with_reason_for_doubt(each.with_repeats, every) if each.with_repeats else each
+                    for each in kept]
+        return self.with_outcomes(kept)
+
+    def with_outcomes(self, outcomes: list[Outcome]) -> ComparedStack:
+        """Return the stack with other outcomes. Its environments keep their names."""
+        stack = ComparedStack(self.loader, self.plain, outcomes, self.parts, self.listed)
         stack.short_names = self.short_names
         return stack
 
@@ -33716,7 +33710,7 @@ def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
             part = NotCompared(OpenKind.UNREADABLE, "", f"{error}")
             own = own._replace(not_compared=[*own.not_compared, part])
         found[id(outcome)] = own
-    return ComparedStack(stack.loader, stack.plain, [*found.values()], stack.parts, stack.listed)
+    return stack.with_outcomes([*found.values()])
 
 
 # --- what is open between stacks ------------------------------------------------------
@@ -35195,14 +35189,14 @@ def comparison_of(revisions: Revisions, downloads: Downloads | None,
     # 2. Observe what each run reads. It is cleared if none of that has changed.
     observer = observed_runs(listing)
     # 3. Make a forecast for each of the others.
-    stacks = compared_stacks(observer, downloads)
-    own = {revisions.new.top: own_stack(revisions, downloads)} if with_own else {}
+    stacks = compared_stacks(observer, downloads, environment)
+    own = {revisions.new.top: own_stack(revisions, downloads, environment)} if with_own else {}
     if environment:
-        choice = choice_in_change(revisions, downloads, environment)
-        left_to_others = {*left_to_others, *(touch.file for stack in stacks.values()
-                                             for each in stack.outcomes for touch in each.touches)}
-        stacks, own = ({place: kept for place, stack in each.items()
-                        if (kept := stack.only_in(choice)).outcomes} for each in (stacks, own))
+        left_to_others = {*left_to_others, *(
+            touch.file for stack in stacks_as_they_are_run(observer, downloads)
+            for each in stack.outcomes for touch in each.touches)}
+        stacks, own = ({place: stack for place, stack in each.items() if stack.outcomes}
+                       for each in (stacks, own))
     # 4. Account for every changed file.
     ledger = ledger_of(listing, {**stacks, **own}.values(), left_to_others, downloads)
     telling = {place: each for place, each in stacks.items()
@@ -35220,31 +35214,48 @@ def stack_compared(observer: Observer, pair: StackPair, runs: Iterable[Run],
 
 
 @cached_for_one_command
-def compared_stacks(observer: Observer, downloads: Downloads | None) -> dict[str, ComparedStack]:
-    """Return the stacks with a run that is not cleared, by their directory."""
-    stacks = [stack_compared(observer, pair, runs, downloads)
-              for pair, runs in grouped(observer.touched, lambda run: run.pair).items()]
+def stacks_as_they_are_run(observer: Observer, downloads: Downloads | None) -> list[ComparedStack]:
+    """Return the stacks with a run that is not cleared, before any other values are tried."""
+    return [stack_compared(observer, pair, runs, downloads)
+            for pair, runs in grouped(observer.touched, lambda run: run.pair).items()]
+
+
+@cached_for_one_command
+def compared_stacks(observer: Observer, downloads: Downloads | None,
+                    environment: str) -> dict[str, ComparedStack]:
+    """Return the stacks with a run that is not cleared, by their directory.
+
+    An ``environment`` is chosen before other values are tried, because a risk that several runs
+    share is told only for the first. The other runs still tell which edits are met.
+    """
+    stacks = stacks_as_they_are_run(observer, downloads)
     ledger = EditLedger(each for stack in stacks for each in stack.telling_outcomes)
+    if environment:
+        choice = choice_in_change(observer.revisions, downloads, environment)
+        stacks = [stack.only_in(choice) for stack in stacks]
     return {stack.pair.stack: with_other_ways(stack, ledger) for stack in stacks}
 
 
 @cached_for_one_command
-def own_stack(revisions: Revisions, downloads: Downloads | None) -> ComparedStack:
+def own_stack(revisions: Revisions, downloads: Downloads | None, environment: str) -> ComparedStack:
     """Return the directory in which we ask, even if nothing has touched it."""
     listing = listed_runs(revisions)
     observer = observed_runs(listing)
     top = revisions.new.top
-    if touched := compared_stacks(observer, downloads).get(top):
+    if touched := compared_stacks(observer, downloads, environment).get(top):
         return touched
     pair = listing.pairing.paired(top)
     runs = [run for run in listing.runs_of(pair) if not run.is_possible]
-    return stack_compared(observer, pair, runs, downloads)
+    stack = stack_compared(observer, pair, runs, downloads)
+    if environment:
+        return stack.only_in(choice_in_change(revisions, downloads, environment))
+    return stack
 
 
 def choice_in_change(revisions: Revisions, downloads: Downloads | None,
                      name: str) -> EnvironmentChoice:
     """Return what a name chooses in a change, which may also remove or rename an environment."""
-    stacks = compared_stacks(observed_runs(listed_runs(revisions)), downloads).values()
+    stacks = stacks_as_they_are_run(observed_runs(listed_runs(revisions)), downloads)
     return environment_choice(revisions.new, name, tuple(
         each.run.environment for stack in stacks for each in stack.outcomes
         if each.run.environment.name))
@@ -41272,10 +41283,13 @@ class Setting(NamedTuple):
         """Compare two revisions, in the environment that the options choose or else in all."""
         name = self.options["environment"]
         found = comparison_of(revisions, self.downloads, left_to_others, with_own, name)
+        if not name:
+            return found
         others = [(stack.name, stack.short_names[each])
-                  for place, stack in compared_stacks(found.observer, self.downloads).items() if name
+                  for stack in stacks_as_they_are_run(found.observer, self.downloads)
                   for each in stack.environments
-                  if place not in found.stacks or each not in found.stacks[place].environments]
+                  if stack.pair.stack not in found.stacks
+                  or each not in found.stacks[stack.pair.stack].environments]
         if others and self.kept.setdefault(f"told of {revisions.new.top}", others) is others:
             self.view.remarks([f"This leaves out what the change does{runs_text(sorted(others))}."],
                               "\n")
@@ -41283,9 +41297,7 @@ class Setting(NamedTuple):
 
     def own_stack(self, revisions: Revisions) -> ComparedStack:
         """Return the directory in which we ask, in the same environments."""
-        stack = own_stack(revisions, self.downloads)
-        name = self.options["environment"]
-        return stack.only_in(choice_in_change(revisions, self.downloads, name)) if name else stack
+        return own_stack(revisions, self.downloads, self.options["environment"])
 
     def environments(self, tree: Snapshot) -> Mapping[str, Environment]:
         """Return the stacks that -environment chooses, each with its inputs. Else return all."""
@@ -41991,7 +42003,7 @@ def read_planned(context: Setting) -> AskedChange:
     since = context.options["since"]
     old = None
     downloads = context.downloads
-    fetched = own_stack(context.revisions(since), downloads).loader.fetched if downloads else {}
+    fetched = context.own_stack(context.revisions(since)).loader.fetched if downloads else {}
     if is_own_plan(context.path(name)):
         own = load_plan(context, name)
         plan = own_record(own)

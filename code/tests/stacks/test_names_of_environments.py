@@ -164,6 +164,17 @@ class OneThatRepeatsAnother(Specs, Committed):
         self.assertEqual(2, self.run_main("review", "-since=HEAD", "-environment=default").status)
 
 
+class ARiskThatSeveralShare(Specs, Committed):
+
+    def test_each_has_it_when_it_is_chosen_although_the_whole_answer_tells_it_once(self):
+        text = (block('variable "region"', 'default = "eu"') + block("locals", 'regions = { eu = "e", us = "u" }')
+                + STACK.replace("= var.name", '= "${var.name}${local.regions[lower(var.region)]}"'))
+        self.commit({"main.tf": text, "dev.tfvars": 'name = "dev"', "prod.tfvars": 'name = "prod"'})
+        self.files({"main.tf": text.replace('"u"', '"v"')})
+        self.assertEqual([3, 3, 3], [self.run_main("review", "-since=HEAD", "-fail-on=risk", *words).status
+                                     for words in ([], ["-environment=dev"], ["-environment=prod"])])
+
+
 class OneWithSeveralRuns(Specs, Committed):
     """The check in one environment covers each run that is made of it."""
 
