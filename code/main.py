@@ -9302,10 +9302,15 @@ class Loader:
         return found.directory if found and found.is_for(source, version) else ""
 
     def report_missing(self, module: ModuleInstance, call: Block, place: str) -> None:
-        """Add the error for a local module whose directory is not there."""
+        """Add the error for a local module whose directory is not there, unless CI may bring it."""
         spot = spot_inside(call, ("source",))
         empty = empty_directory_around(self.disk, self.directory, place)
         *_, root = module.outwards()
+        repository = os.path.dirname(found_above(self.location(""), ".git"))
+        if repository and not is_inside(self.location(place), repository):
+            root.config.unfetched[spot] = Unfetched(
+                f"{place} is outside the repository. Check it out there, and rerun minigraph.")
+            return
         if self.disk.is_ignored(slashed.join(self.location(place), "main.tf")):
             advice = f"Git ignores {place}. Run the step that fills it, and then rerun minigraph."
             root.config.unfetched[spot] = Unfetched(advice)
@@ -19198,8 +19203,14 @@ class Losses:
                      and not is_part(address.block, intended)}
         self.replaced = {address: change for address, change in self.changes.items()
                          if change.action.replaces and change.before and not change.doubt}
-        pairs = renamed_objects(self.gone, {address: each for address, each in self.after.items()
-                                            if address not in self.before})
+        # A move to an instance that is switched off would destroy a resource that exists.
+        off = self.off = {each.address for each in plan.dormant}
+        came = {address: each for address, each in self.after.items() if address not in self.before}
+        pairs = renamed_objects({each: self.gone[each] for each in self.gone if each not in off},
+                                {each: came[each] for each in came if each not in off})
+        taken = {*pairs.values()}
+        pairs |= renamed_objects({each: self.gone[each] for each in self.gone if each in off},
+                                 {each: came[each] for each in came if each not in taken})
         self.renamed = self.kept_by_moves(pairs)
 
     def kept_by_moves(self, pairs: dict[Address, Address]) -> dict[Address, Address]:
@@ -19251,15 +19262,15 @@ class Losses:
     def has_equals(self, old: Address) -> bool:
         """Return whether an object could as well be paired with another, or another with its pair."""
         new = self.renamed[old]
-        is_one_of_many = max(self.looks[old.module, self.before[old].look, True],
-                             self.looks[new.module, self.after[new].look, False]) > 1
+        is_one_of_many = max(self.looks[old.module, self.before[old].look, True, old in self.off],
+                             self.looks[new.module, self.after[new].look, False, new in self.off]) > 1
         return is_one_of_many and old.part(-1) != new.part(-1)
 
     @cached_property
     def looks(self) -> Counter[Any]:
         """Counts the equal objects of each module: under True those that go, else those that come."""
         came = {address: each for address, each in self.after.items() if address not in self.before}
-        return Counter((address.module, each.look, side is self.gone)
+        return Counter((address.module, each.look, side is self.gone, address in self.off)
                        for side in (self.gone, came) for address, each in side.items())
 
     def renames(self) -> Iterator[Located]:
@@ -28569,10 +28580,10 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED, Need, Targets,
 #                  wiring_of, order_change, OrderChange, Told, ShiftOfOrder, shift_by_depends_on,
 #                  references_lost
-#   changed files: is_data_file, fits_pattern, HCL_FILE, CHOSEN_FILES, BACKEND_FILES, STATE_SETTINGS,
+#   changed files: is_data_file, fits_pattern, HCL_FILE, CHOSEN_FILES, backend_arguments_in,
 #                  VERSION_FILES, DOCUMENTS, SAMPLE_FILE, MODULE_FILE, Touch, surest_first,
 #                  text_in_revision, lines_without_layout
-#   states:        BACKENDS, StateTold, StateName, Sureness, RunSide, Holders, holders_of,
+#   states:        StateTold, StateName, Sureness, RunSide, Holders, holders_of,
 #                  old_side_by_state, perhaps_same_state
 #   environments:  OWN_SETTINGS, NO_ENVIRONMENT, Environment, TO_FILL_IN, ANY_ENVIRONMENT, variables_of,
 #                  Binder, EnvironmentPair, AS_IT_IS, meant_by, runs_meant_by, is_only_elsewhere,
@@ -30301,6 +30312,34 @@ class BackendSettings(NamedTuple):
         return comparable_text(found) or (value_symbol(found) if found else "")
 
 
+STATE_ARGUMENTS = {word.partition(".")[0] for row in BACKENDS.values()  # these choose the state
+                   for word in [*row.naming, *row.server.replace("|", " ").split()]}
+OTHER_BACKEND_ARGUMENT = lazy_pattern(
+    r"region|profile|acl|environment|snapshot|insecure"
+    r"|\w*(crypt|lock|dynamodb|kms|role|credential|account|token|user|password|endpoint|retr)\w*"
+    r"|(use|skip|force|client|access|secret|resource_group|subscription|tenant|workspace)_\w+")
+MAX_BACKEND_FILE = 20_000  # bytes
+
+
+def backend_arguments_in(disk: Disk, path: str, variables: Collection[str] = ()) -> Body:
+    """Return the arguments that choose a state, if a file is one for "init -backend-config".
+
+    1. At least half of its arguments are those of a backend.
+    2. It is no tfvars file: one that chooses the state is none of the ``variables`` that it could
+       set, or its path says "backend".
+    """
+    with suppress(OSError, ValueError):
+        data = b"" if re.search(rf"{CONFIG_FILE}\Z", path) else disk.read(path, MAX_BACKEND_FILE + 1)
+        body = parsed_settings(data, path).body if len(data) <= MAX_BACKEND_FILE else {}
+        found = {name: body[name] for name in body if name in STATE_ARGUMENTS}
+        known = [name for name in body if name in found or OTHER_BACKEND_ARGUMENT.fullmatch(name)]
+        is_tfvars = all(name in variables for name in found)
+        is_named = "backend" in "".join(path.split("/")[-2:])
+        if 2 * len(known) >= len(body) and (is_named or not is_tfvars):
+            return found
+    return {}
+
+
 def state_name(kind: Value, settings: Value, directory: str) -> StateName:
     """Return which state a backend or a data source with these settings uses."""
     kind = "remote" if kind == "cloud" else name_pattern(kind)
@@ -31205,14 +31244,13 @@ class Wiring:
             unit and unit.setting("remote_state", "backend"))
         if not takes_files:
             return {"": own}
-        endings = ".tfbackend", ".hcl", ".conf", ".config", ".tfvars"
+        # A block that names its state needs no file, so only one that says "backend" overrides it.
+        has_gap = WILDCARD in (*own.place, own.name) and own.kind in BACKENDS
+        variables = {each.name for each in self.tree.config_of(stack).of_kind("variable")}
         found = {}
-        for name in variable_files(self.tree.disk, stack, endings):
-            # That a file is for the backend is a guess from its name, or from a gap in the block.
-            # It counts only if it sets a part of the state's name.
-            has_gap = WILDCARD in (*own.place, own.name) and own.kind in BACKENDS
-            if "backend" in name or has_gap and not name.endswith(".tfvars"):
-                body = read_settings(self.tree.disk, slashed.join(stack, name)).body
+        for name in variable_files(self.tree.disk, stack, ("",)):
+            if has_gap or "backend" in name:
+                body = backend_arguments_in(self.tree.disk, slashed.join(stack, name), variables)
                 found[name] = state_name(kind, {**as_map(settings), **body}, home)
         return {name: each for name, each in found.items() if each != own} or {"": own}
 
@@ -31541,8 +31579,6 @@ def is_unreadable(config: Config) -> bool:
 
 CHOSEN_FILES = lazy_pattern(  # a command line may name these
     r"\.tf(vars(\.json)?|backend)\Z|/tfvars\.json\Z")
-BACKEND_FILES = lazy_pattern(r"(\.tfbackend|backend[^/]*\.(hcl|conf|config))\Z")
-STATE_SETTINGS = lazy_pattern(r"\.(tfbackend|hcl|conf|config)\Z|backend.*\.tfvars(\.json)?\Z")
 VERSION_FILES = lazy_pattern(r"-versions?\Z")  # such as .terraform-version
 DOCUMENTS = lazy_pattern(
     r"(?i)(\.(md|rst|adoc|tftest\.hcl)|/(readme|license|codeowners|\.git\w+|\.minigraph\.hcl))\Z")
@@ -32116,6 +32152,16 @@ class Binder:
         """Return the variables that a file sets. One that cannot be read has a nameless one."""
         sides = self.versions(path, former)
         return {key for side in sides for key in ([""] if side.problem else side.body)}
+
+    @cached_for_one_command
+    def backend_arguments(self, path: str) -> list[Body]:
+        """Return what a file of backend settings says about the state, before and after."""
+        sides = (self.old.disk, self.in_old(path)), (self.new.disk, path)
+        if not any(backend_arguments_in(*side) for side in sides):
+            return [{}, {}]
+        variables = {name for stack in self.stacks_near(path)
+                     for name in self.declared(stack, self.in_old(stack))}
+        return [backend_arguments_in(*side, variables) for side in sides]
 
     @cached_for_one_command
     def changed_keys(self, path: str) -> set[str]:
@@ -33747,7 +33793,8 @@ class Observer:
         """Maps directories to a changed file that a pipeline may give to the stacks below them."""
         return {self.binder.scope_of(path): path
                 for path in sorted(self.revisions.changed, reverse=True)
-                if VERSION_FILES.search(path) or BACKEND_FILES.search(path)
+                if VERSION_FILES.search(path)
+                or (path.endswith(".tfbackend") or any(self.binder.backend_arguments(path)))
                 and self.binder.scope_of(path) not in self.revisions.new.stacks}
 
     def matters(self, run: Run, touch: Touch) -> bool:
@@ -34166,7 +34213,8 @@ class SideLoader:
         for _ in range(MAX_FETCHED_DEPTH):  # a fetched module may call more
             if not self.downloads:
                 break
-            has_more = self.fetch(self.wanted_releases(environment, sides))
+            has_more = self.fetch(self.wanted_releases(environment, sides)) or self.fetch(
+                self.possible_readers(environment, sides), is_needed=False)
             if not (self.fetch_applied(environment, sides) or has_more):
                 break
             sides = self.as_fetched(environment)
@@ -34221,23 +34269,26 @@ class SideLoader:
         missing = [each for side in sides for each in missing_releases(side).items()]
         if own or not missing or any(map(is_unreadable, sides)):
             return own
-        # 1. A file that nothing here is known to read may be for any module, by a name of its own.
-        if self.revisions.has_new_data and any(
-                is_data_file(each.file) and not each.is_sure
-                for each in self.touches(environment, sides)):
-            return missing
-        # 2. A call comes, goes or is edited.
+        # 1. A call comes, goes or is edited.
         (old, then), (new, now) = map(shared_graph, sides)
         calls = {call for call, _ in missing
                  if len({str(block and block.body) for block in (then.block_of(call),
                                                                  now.block_of(call))}) > 1}
-        # 3. Something begins or ceases to use its outputs.
+        # 2. Something begins or ceases to use its outputs.
         for node in old.keys() & new.keys():
             calls |= {*old[node]} ^ {*new[node]}
-        # 4. -replace names something in it.
+        # 3. -replace names something in it.
         for address in self.revisions.replaced.get(self.pair.stack, ()):
             calls.update(module_paths(address.block))
         return [(call, release) for call, release in missing if call in calls]
+
+    def possible_readers(self, environment: EnvironmentPair,
+                         sides: Sides) -> list[tuple[str, Release]]:
+        """Return all missing modules if nothing is known to read a changed file, as any may."""
+        missing = [each for side in sides for each in missing_releases(side).items()]
+        may_read = missing and self.revisions.has_new_data and not any(map(is_unreadable, sides))
+        return missing if may_read and any(is_data_file(each.file) and not each.is_sure
+                                           for each in self.touches(environment, sides)) else []
 
     def fetch_for(self, outcome: Outcome, sides: Sides) -> bool:
         """Fetch the modules that a forecast lacks, and return whether there are new ones."""
@@ -35322,15 +35373,17 @@ def with_variable(pair: EnvironmentPair, name: str, key: str,
 
 
 def state_left_by_move(loader: SideLoader) -> Iterator[NotCompared]:
-    """Yield that a unit has moved, if its state key follows its path. That is an edit of the key."""
+    """Yield that a stack has moved together with its state key. That is an edit of the key."""
     pair = loader.pair
     old, new = loader.revisions.old, loader.revisions.new
-    if pair.former or not (pair.model and new.unit_in(pair.stack) and old.whole.unit_in(pair.model)):
+    if pair.former or not pair.model or new.whole.has_files(loader.revisions.in_new(old, pair.model)):
         return
-    if not new.whole.has_files(loader.revisions.in_new(old, pair.model)):
+    is_unit = new.unit_in(pair.stack) and old.whole.unit_in(pair.model)
+    if is_unit or backend_block(new.config_in(pair.stack)):
+        command = "terragrunt backend migrate" if is_unit else "terraform init -migrate-state"
         yield NotCompared(OpenKind.STATE, "", f"It seems to have moved from {old.name(pair.model)}, and"
                           " gets another state, so its resources would be created again.",
-                          'Migrate the state with "terragrunt backend migrate", or keep the old key.')
+                          f'Migrate the state with "{command}", or keep the old key.')
 
 
 def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
@@ -37633,8 +37686,7 @@ class Bookkeeper:
             return NotCompared(OpenKind.SUBMODULE, name, "The old or the new commit of this"
                                " submodule is not fetched.", 'Fetch it with "git submodule update'
                                ' --init", without a depth.')
-        is_for_backend = kind is FileKind.VARIABLES and "backend" in name
-        if kind is FileKind.STATE_SETTINGS or is_for_backend and self.may_move_a_state(path):
+        if self.may_move_a_state(path):
             return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
         if kind is FileKind.VARIABLES:
             return self.why_keys_are_open(path)
@@ -37675,21 +37727,16 @@ class Bookkeeper:
 
     def may_move_a_state(self, path: str) -> bool:
         """Return whether a changed file of settings names a state that a run had, or another."""
-        names = {word.partition(".")[0] for row in BACKENDS.values()
-                 for word in [*row.naming, *row.server.replace("|", " ").split()]}
-        if not (STATE_SETTINGS.search(path) and self.binder.changed_keys(path) & names):
-            return False
-        old, new = ({key: value for key, value in side.body.items() if key in names}
-                    for side in self.binder.versions(path))
+        old, new = self.binder.backend_arguments(path)
         if old or not new:
-            return bool(new)
+            return bool(new) and repr(sorted(old.items())) != repr(sorted(new.items()))
         # A new file names a new state, unless one near it says the same.
-        place = os.path.dirname(path)
-        name = os.path.basename(path)
-        others = [slashed.join(place, each) for each in self.new.disk.listing(place)] + [
-            path_in(place, "..", each, name) for each in self.new.disk.listing(path_in(place, ".."))]
-        return any(new.items() <= read_settings(self.new.disk, other).body.items()
-                   for other in others if other != path and STATE_SETTINGS.search(other))
+        disk = self.new.disk
+        place, name = os.path.split(path)
+        others = [slashed.join(place, each) for each in disk.listing(place)] + [
+            path_in(place, "..", each, name) for each in disk.listing(path_in(place, ".."))]
+        return any(new.items() <= backend_arguments_in(disk, other).items()
+                   for other in others if other != path)
 
     @cached_property
     def declarers(self) -> dict[str, list[str]]:
@@ -37752,12 +37799,11 @@ class Bookkeeper:
             keys -= self.binder.declared(pair.stack, pair.former).keys()
         if keys:
             keys -= self.keys_used_elsewhere(path)
-        is_named_backend = "backend" in self.new.name(path)
-        if keys and is_named_backend and self.may_move_a_state(path):
+        if keys and self.may_move_a_state(path):
             return keys
         # To take out what nothing declares is tidying up, and so is the rest of a backend's file.
         kept = self.binder.versions(path)[1].body
-        is_for_backend = is_named_backend and not users
+        is_for_backend = any(self.binder.backend_arguments(path)) and not users
         return {key for key in keys
                 if not key or key in self.declarers or key in kept and not is_for_backend}
 

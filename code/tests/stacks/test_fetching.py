@@ -355,6 +355,12 @@ class WhenTheToolFails(WithCache):
         self.assertIn("-get", self.answer(self.BUMP)["not_compared"][0]["fix"])
         self.assertEqual(["tofu"], os.listdir(self.outside))
 
+    def test_one_that_fails_blocks_only_a_change_that_reaches_its_module(self):
+        self.tool("echo 'Error: Failed'; exit 1")
+        for ref, verdict in (("v1", "pass"), ("«v1¦v2»", "risk")):
+            self.got({"main.tf": call(f"git::file:///nowhere?ref={ref}"), ".tool-versions": "nodejs «1¦2»"})
+            self.assertEqual(verdict, self.document["verdict"])
+
     def test_logins_are_hidden(self):
         self.tool("echo 'Error: Failed'; tr -d ' ' < main.tf; exit 1")
         ran = self.compared(self.BUMP, "-get")

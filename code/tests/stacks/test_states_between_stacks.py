@@ -62,10 +62,16 @@ class TheKeeperOfAState(Between):
         self.agree("""
             a.tfbackend  ->  app>vpc
             backend.tfvars  ->  app>vpc
-            prod.tfvars  ->  cannot be determined
+            prod.tfvars  ->  app>vpc
+            prod  ->  app>vpc
             a.hcl  ->  app>vpc""", lambda name: self.edges({
             "app/main.tf": reader('{ key = "n" }'), "vpc/main.tf": backend(),
             "dns/main.tf": backend(), f"vpc/{name}": 'key = "n"\n'}))
+
+    def test_is_not_set_in_a_file_that_gives_a_variable_of_that_name_its_value(self):
+        self.assertIn("cannot be determined", self.edges({
+            "app/main.tf": reader('{ key = "n" }'), "vpc/main.tf": backend() + 'variable "key" {}\n',
+            "dns/main.tf": backend(), "vpc/prod.tfvars": 'key = "n"\n'}))
 
     def test_may_be_any_unit_whose_backend_is_not_in_sight(self):
         self.agree("""
