@@ -82,7 +82,8 @@ Contents (search for the name of a section; each uses only what stands above it,
            the environments of a stack
   CHECK    the runs of a change · the runs that a change touches · the outputs that a stack reads ·
            one run in two revisions · assumptions about one stack · one stack in two revisions ·
-           what a pipeline sets · other ways to run a stack · what is open between stacks ·
+           what a pipeline sets · who can set a variable · edits of a pipeline ·
+           other ways to run a stack · what is open between stacks ·
            assumptions about the cloud · weighing what is open · the ledger ·
            choosing an environment · comparing two snapshots · the edits in a file ·
            the stops of a change
@@ -7668,7 +7669,12 @@ class Inputs:
             values_by_text()[text] = known
         for key, value in known.items():
             fault = misformed_variable(key, body[key])
-            if value is UNKNOWN and not fault:
+            # A pipeline fills in a placeholder such as ${STAGE} with envsubst.
+            names = re.findall(r"\$\{(.*?)\}", str(body[key])) if value is UNKNOWN else []
+            if self.disk.is_revision and names and all(re.fullmatch("[A-Z][A-Z0-9_]*", each) for each in names):
+                origin = Origin(f"var.{key}", f"has a placeholder in {name}")
+                value = Unknown(None, origin, Recipe("input", (key, str(body[key]))))
+            elif value is UNKNOWN and not fault:
                 fault = f'"{key}" must be a valid value, without references or function calls'
             if fault:
                 steps = (key, 1) if isinstance(body[key], Repeated) else (key,)
@@ -21627,8 +21633,8 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 #                  new_plan_errors, other_provider_sources, versions_beyond_table, other_majors,
 #                  unchecked_changes, unknown_contents, possible_losses
 #   what is open:  gets_values_from_outside, missing_releases, unknown_losses, NotCompared,
-#                  OpenKind, Remedy, feeding_calls, CommentAdvice,
-#                  WantedInput, inputs_behind, remote_calls, WorstCase, is_for_callers, any_values,
+#                  OpenKind, Remedy, feeding_calls, CommentAdvice, DoubtRoots,
+#                  WantedInput, inputs_behind, remote_calls, WorstCase, any_values,
 #                  left_at_default, Assumption, bodies_of, arguments_of, values_of_choosers,
 #                  TracingInstance, is_refreshed, is_refused, account_of_role, with_supposition,
 #                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run,
@@ -22936,7 +22942,6 @@ CONSEQUENCES = {  # each ends the sentence on an edit that breaks the assumption
     Assumption.SAME_ANSWER: ", so the data source may return something else.",
     Assumption.STATE_AS_WRITTEN: ", so the real resource may differ from the configuration.",
     Assumption.SAME_ACCOUNT: ", so it may point at another account.",
-    Assumption.DEFAULT_KEPT: ". minigraph cannot tell which values you apply it with.",
     Assumption.SAME_PIPELINE: ", so the next apply may use other values.",
     Assumption.SAME_OUTPUT: ", so the command may print something else.",
     Assumption.WHOLE_DOWNLOAD: ", so the download may be incomplete."}
@@ -23998,7 +24003,7 @@ def shows_secret(value: Value) -> bool:
 def bare_secrets(root: ForecastInstance) -> Iterator[Block]:
     """Yield the affected outputs of a stack that show a secret, and are not marked as sensitive."""
     config = root.config
-    if is_for_callers(config) and any(config.of_kind("variable")):
+    if not is_surely_root(config) and any(config.of_kind("variable")):
         return  # a module may hand a secret to its caller
     deps, causes = shared_graph(config)
     # What get_env(), the settings or a file in no commit give is a secret only to us.
@@ -24331,7 +24336,7 @@ def other_majors(planned: PlannedForecast) -> Iterator[NotCompared]:
                               stakes=(Stake(f"provider.{name}", Harm.PLAN_MAY_FAIL),))
     for name in sorted(then.keys() & now.keys()):
         newest = [*map(highest_major, (written_row(name) or {}).get("version", ())[-1:])]
-        only_lifts_bound = now[name] == math.inf and newest == [then[name]] and is_for_callers(new)
+        only_lifts_bound = now[name] == math.inf and newest == [then[name]] and not is_surely_root(new)
         # A first constraint is no step. Nor is a module's that lets its callers choose a future version.
         if then[name] not in (now[name], math.inf) and not only_lifts_bound:
             yield doubt_about_provider(name, "It goes from major version", then[name], now[name])
@@ -24346,11 +24351,11 @@ def gets_values_from_outside(config: Config) -> bool:
                for block in config.of_kind("variable"))
 
 
-def is_for_callers(config: Config) -> bool:
-    """Return whether a directory looks like a module for others to call, and not like a stack."""
+def is_surely_root(config: Config) -> bool:
+    """Return whether a module's own files and inputs show that no other module calls it."""
     has_state = os.path.exists(slashed.join(config.inputs.directory, "terraform.tfstate"))
     has_values = any(each.source for each in config.inputs.variables.values())
-    return not (has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
+    return bool(has_values or has_state or backend_block(config) or any(config.of_kind("provider")))
 
 
 # --- the root of a doubt --------------------------------------------------------------
@@ -27579,7 +27584,7 @@ def suspects_of(survey: Survey, node: str, is_destroy: bool = False,
 
 
 # --- ignore comments --------------------------------------------------------------------
-# "# minigraph:ignore rule=data-loss environment=dev stakes=1:3f9a1c:v2 It is empty."
+# "# minigraph:ignore rule=data-loss environment=dev stakes=1:3f9a1c:v3 It is empty."
 #   ->  the limits {"rule": ["data-loss"], "environment": ["dev"]}, the mark "3f9a1c", and a reason
 
 IGNORE_MARK = "minigraph:ignore"
@@ -27588,7 +27593,7 @@ LIMITS = ("rule", "stack", "environment", "instance", "block", "file")
 LIMIT_WORDS = lazy_pattern(r"(?<![\w.-])-*([A-Za-z_]+)\s*([=:])\s*((?:\S*,\s*)*\S+)\s*")
 MARKS = lazy_pattern(r"(?<!\S)(?:stakes=(\d{1,9}):|edit=)([0-9a-f]{6}(?:,[0-9a-f]{6})*)"
                      r"(?::v(\d{1,9}))?(?!\S)")
-FINGERPRINT_VERSION = 2  # raise it if any fingerprint changes; one without a version has 1
+FINGERPRINT_VERSION = 3  # raise it if any fingerprint changes; one without a version has 1
 UNFILLED_REASON = lazy_pattern(r"(?i)\W*reason\W*")
 ERROR_RULES = ("invalid", "loop")  # a comment has to name these, and to give a reason
 UNNAMED = "default"  # what an environment without any inputs is called beside others
@@ -28572,7 +28577,8 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 # === STACKS ===========================================================================
 # Finds the stacks in a directory or in a commit, with their order, environments and changed files.
 # Other parts use only these names:
-#   revisions:     git, commit_of, base_of_merge, range_ends, GitDisk, WORK_TREE, INDEX, Revisions
+#   revisions:     git, git_answer, commit_of, base_of_merge, range_ends, GitDisk, WORK_TREE, INDEX,
+#                  Revisions
 #   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable, UNIT, directories_above,
 #                  syntax_errors, new_errors, SAMPLES, EXAMPLES, LIBRARY
 #   fetching:      Downloads, release_text, AS_SERVED, NO_SUCH_RELEASE, package_and_folder, is_range,
@@ -31032,7 +31038,7 @@ class StackLayout(NamedTuple):
     called: set[str]  # those that serve as a module
     samples: list[str]  # the names of what looks like a stack, but is called like something else
     variable_files: dict[str, list[str]]  # the .tfvars files of a directory and its subfolders
-    is_library: bool = False  # whether the repository has only modules, which then count as stacks
+    has_only_modules: bool = False  # whether it has no stack, so that its modules are listed instead
 
 
 def layout_of(tree: Snapshot) -> StackLayout:
@@ -31060,7 +31066,7 @@ def layout_of(tree: Snapshot) -> StackLayout:
         found.setdefault(tree.top, tree.top)
     if not found and (modules := library_modules(tree, layout, plain)):
         found.update(zip(modules, modules))
-        layout = layout._replace(is_library=True, samples=[
+        layout = layout._replace(has_only_modules=True, samples=[
             name for name in layout.samples if path_in(tree.top, name) not in found])
     for option, text in tree.options:
         if option == "var-file" and found and not any(
@@ -31073,7 +31079,7 @@ def library_modules(tree: Snapshot, layout: StackLayout, plain: list[str]) -> li
     """Return the modules of a repository without stacks. A comparison takes only the uncalled ones."""
     # In a comparison, a first stack must not make the modules of the old revision look removed.
     judge = tree.successor or tree.whole
-    if judge is not tree and judge.layout.stacks and not judge.layout.is_library:
+    if judge is not tree and judge.layout.stacks and not judge.layout.has_only_modules:
         return []
     return [place for place in plain
             if tree.is_working(place) and not (tree.binding and place in layout.called)]
@@ -32136,6 +32142,7 @@ class Binder:
     """Finds the files of variables of each stack. All that either revision says is evidence."""
 
     def __init__(self, revisions: Revisions) -> None:
+        self.revisions = revisions
         self.old = revisions.old
         self.new = revisions.new
         self.changed = revisions.changed
@@ -32758,7 +32765,7 @@ def blocks_to_paste(side: Snapshot, stacks: Sequence[str],
     for each in environments:
         files = [settings.name_of(path) for path in each.var_files if path != NO_FILE]
         told = [re.sub(r"\.tfvars.*", "", file) for file in files] + [each.workspace]
-        told += [value for _, value in each.env if value != TO_FILL_IN]
+        told += [value for _, value in each.env if value not in (TO_FILL_IN, "true", "false")][:1]
         own = {word for stack in stacks for word in settings.name_of(stack).split("/")}
         words = re.findall(r"[^\W_]+", " ".join(told))
         name = "-".join(dict.fromkeys(word for word in words if word not in PLAIN_WORDS | own))
@@ -33318,6 +33325,7 @@ class StackPair(NamedTuple):
     is_removed: bool = False
     sureness: Sureness = Sureness.KNOWN
     model: str = ""  # the old directory that a new stack was made from, though not its state
+    is_module: bool = False  # whether it is no stack here, and is compared for callers elsewhere
 
     @property
     def is_possible(self) -> bool:
@@ -33422,6 +33430,49 @@ def stack_holders(side: Snapshot) -> Holders:
     return {state: [each for each in sides if len(sides) == 1 or not (
         may_only_lend(side, each.stack) and lends_all_files(side, each.stack))]
         for state, sides in found.items()}
+
+
+TEST_FOLDERS = lazy_pattern(r"(^|/)(examples?|tests?|fixtures?|testdata)(/|$)")
+
+
+@cached_for_one_command
+def is_applied(binder: Binder, side: Snapshot, place: str) -> bool:
+    """Return whether something shows that a directory is applied as a root module."""
+    config = side.config_in(place)
+    has_state = backend_block(config) or side.disk.exists(slashed.join(place, "terraform.tfstate"))
+    if has_state or side.unit_in(place) or side.is_declared(place, literally=place not in side.stacks):
+        return True
+    # Modules had providers of their own before Terraform 0.13, and an alias only names the caller's.
+    has_provider = any(each.body.keys() != {"alias"} for each in config.of_kind("provider"))
+    if has_provider and not LIBRARY.search(side.whole.name(place)):
+        return True
+    files = [slashed.relpath(each, place) for each in side.layout.variable_files.get(place, ())]
+    if place in side.stacks:
+        stack = binder.revisions.in_new(side, place)
+        former = binder.in_old(stack) if binder.old.has_files(binder.in_old(stack)) else ""
+        files += [each.name for each in binder.bindings(stack, former) if each.is_likely]
+    return any(not (TEST_FOLDERS.search(each) or SAMPLE_FILE.search(each)) for each in files)
+
+
+@cached_for_one_command
+def modules_in_use(binder: Binder, side: Snapshot) -> set[str]:
+    """Return the directories that an applied root module calls. An example or a test is none."""
+    return {each.directory for place in {*side.layout.directories, *side.layout.stacks}
+            if not is_example(side, place) and is_applied(binder, side, place)
+            for each in side.modules_in(side.config_of(place))}
+
+
+def is_example(side: Snapshot, place: str) -> bool:
+    """Return whether a directory only shows or tests how to call a module."""
+    config = side.config_in(place)
+    has_state = side.unit_in(place) or backend_block(config)
+    return bool(TEST_FOLDERS.search(side.name(place)) and any(config.of_kind("module")) and not has_state)
+
+
+def is_reusable_module(binder: Binder, side: Snapshot, place: str) -> bool:
+    """Return whether nothing here applies a directory, so that its callers are elsewhere."""
+    return not (is_applied(binder, side, place)
+                or place in side.layout.called and place in modules_in_use(binder, side))
 
 
 class StackPairing:
@@ -33564,16 +33615,27 @@ class StackPairing:
         return not needed or self.new.disk.exists(slashed.join(place, LOCK_FILE)) or any(
             needed & self.binder.keys_in(path) for path in self.binder.paths)
 
+    def is_edited_module(self, place: str) -> bool:
+        """Return whether a directory is a reusable module, and a file of its module tree changes."""
+        new = self.new
+        return not is_example(new, place) and any(
+            self.is_edited(each.directory) or each.directory in self.revisions.nearby
+            for each in new.modules_in(new.config_in(place))) and is_reusable_module(self.binder, new, place)
+
     def possible(self) -> Iterator[StackPair]:
-        """Yield the directories that are no stacks, but may be applied all the same."""
+        """Yield the directories that are no stacks, but may be applied or called all the same."""
         new = self.new
         run_by_units = set(new.layout.stacks.values())
         for place in new.layout.directories:
             is_other = place in new.layout.stacks or place in run_by_units or new.is_skipped(place)
-            if is_other or not (self.in_place(place) and new.is_working(place)):
+            if is_other or not self.in_place(place):
                 continue
             is_hidden = SAMPLES.search(new.name(place)) and not EXAMPLES.search(new.name(place))
-            if self.shows_use(place) or is_hidden and place not in new.layout.called:
+            if not is_hidden and self.is_edited_module(place):
+                yield StackPair(place, self.in_place(place), is_module=True)
+            elif not new.is_working(place):
+                continue
+            elif self.shows_use(place) or is_hidden and place not in new.layout.called:
                 yield StackPair(place, self.in_place(place), sureness=Sureness.POSSIBLE)
             elif self.revisions.has_new_data and place not in new.layout.called:
                 yield StackPair(place, self.in_place(place), sureness=Sureness.UNLIKELY)
@@ -33643,7 +33705,8 @@ class RunListing:
 
     def runs_of(self, pair: StackPair) -> list[Run]:
         """Return all ways in which a stack may be run."""
-        return [Run(self.revisions, pair, each) for each in self.environments(pair).every]
+        every = [AS_IT_IS] if pair.is_module else self.environments(pair).every
+        return [Run(self.revisions, pair, each) for each in every]
 
 
 # --- the runs that a change touches ---------------------------------------------------
@@ -33892,7 +33955,7 @@ class Observer:
     def touched_stacks(self) -> dict[str, Touch]:
         """Maps each stack that the change touches to the surest of its changed files."""
         runs = [(run, touches) for run, touches in self.touched.items()
-                if touches and not (run.pair.is_removed or run.pair.is_possible)]
+                if touches and not (run.pair.is_removed or run.pair.is_possible or run.pair.is_module)]
         found: dict[str, Touch] = {}
         for run, (touch, *_) in sorted(runs, key=lambda each: (each[0].is_possible,
                                                                each[1][0].access.value)):
@@ -34160,6 +34223,22 @@ def without_new_keys(sides: Sides, inputs: Sequence[Inputs]) -> Sequence[Inputs]
     return [with_values(each, values) for each in inputs] if values else inputs
 
 
+@cached_for_one_command
+def refused_defaults(config: Config) -> list[Block]:
+    """Return the variables whose own validation refuses their default, which is then no default."""
+    root = TracingInstance(config, config.inputs)
+    return [each for each in left_at_default(root)
+            if "validation" in each.body and is_refused(root, each.address)]
+
+
+def variables_without_value(config: Config) -> set[str]:
+    """Return the variables of a run that nothing here gives a value, and that have no usable default."""
+    inputs = config.inputs
+    return set() if inputs.others else {each.name for each in refused_defaults(config)}.union(
+        block.name for block in config.of_kind("variable")
+        if "default" not in block.body and block.name not in inputs.variables)
+
+
 class SideLoader:
     """Loads both sides of the runs of a stack, with the modules that -get brings for them."""
 
@@ -34172,6 +34251,13 @@ class SideLoader:
         self.failures: dict[str, NotCompared] = {}  # by the call whose download has failed
         # For the old side of each environment, as a variable may raise a range in only one.
         self.applied: dict[EnvironmentPair, dict[tuple[str, Release], Fetched]] = {}
+
+    @cached_property
+    def is_reusable(self) -> bool:
+        """Whether the stack is a reusable module. A change cannot end that by a block of its own."""
+        stack, former, *_ = self.pair
+        side = self.revisions.old if former else self.revisions.new
+        return is_reusable_module(self.observer.binder, side, former or stack)
 
     @cached_property
     def nothing(self) -> Config:
@@ -34347,14 +34433,19 @@ class SideLoader:
         has_new_data = has_moved or any(
             each.is_on_the_way or each.access not in (Access.ROOT, Access.MODULE)
             for each in touches)
-        inputs = old.inputs, new.inputs
+        given = [any_values(refused_defaults(side)) for side in sides]
+        if self.is_reusable:  # its callers go on setting what was required
+            required = variables_without_value(old)
+            given[1] |= any_values(each for each in left_at_default(root_instance(new))
+                                   if each.name in required)
         if trial := run.trial:
-            inputs = with_values(old.inputs, trial.old_values), with_values(new.inputs, trial.values)
+            given = [given[0] | trial.old_values, given[1] | trial.values]
+        inputs = [with_values(side.inputs, own) if own else side.inputs for side, own in zip(sides, given)]
         if stale := self.stale_sources(run, sides, touches):
             supposition = Supposition(frozenset((node,) for node in stale))
-            inputs = inputs[0], with_supposition(inputs[1], supposition)
+            inputs[1] = with_supposition(inputs[1], supposition)
         if replaced := self.revisions.replaced.get(self.pair.stack):
-            inputs = inputs[0], with_replaced(inputs[1], replaced)
+            inputs[1] = with_replaced(inputs[1], replaced)
         return Forecast(old, new, without_new_keys(sides, inputs), tool_of(lock_file_of(new).text),
                         has_new_data, lender)
 
@@ -34547,7 +34638,7 @@ def compare_run(loader: SideLoader, run: Run, sides: Sides, touches: list[Touch]
     plan = as_sure_as(run, plan)
     plan = with_doubts_behind(plan, forecast, [each.address for each in untold])
     # 3. A module's callers choose its values, so the blocks that are off by default count too.
-    if not run.is_possible and is_for_callers(sides.old) and has_switches(sides.old):
+    if not run.is_possible and loader.is_reusable and has_switches(sides.old):
         plan = plan._replace(dormant=dormant_changes(loader, run, sides, touches, plan))
     # 4. All that we could not tell on the way is open.
     compared.plan = plan
@@ -34578,7 +34669,7 @@ def errors_of_run(loader: SideLoader, run: Run, forecast: Forecast,
     errors = errors_of_forecast(forecast)
     # 1. Whoever gives a stack values may override any default, and an empty text or a secret is
     #    there to be overridden.
-    is_open = gets_values_from_outside(sides.new) or is_for_callers(sides.new)
+    is_open = gets_values_from_outside(sides.new) or loader.is_reusable
     opened = any_values(each for each in left_at_default(forecast.new)
                         if is_open or each.body["default"] == "" or is_set(each, "sensitive"))
     # 2. So is a default of get_env().
@@ -35274,7 +35365,10 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
     found = []
     for environment in known or [NO_ENVIRONMENT]:
         for choice in values[main] if is_split else [TO_FILL_IN]:
-            given = {name: choice if name == main else TO_FILL_IN for name in values}
+            # Among several environments, nothing tells which of them gets a value.
+            is_only = is_split and len(values[main]) == 1 or not is_split and len(known) < 2
+            given = {name: next(iter(own)) if is_only and len(own) == 1 else TO_FILL_IN
+                     for name, own in values.items()} | ({main: choice} if is_split else {})
             workspace = given.pop("", "")
             env = {**given, **{name: text if is_fit_to_show(name, text) else TO_FILL_IN
                                for name, text in environment.env}}
@@ -35456,6 +35550,7 @@ class ComparedStack:
         self.directory = self.snapshot.shown(self.new.inputs.files.directory)
         self.outcomes = outcomes
         self.parts = parts  # what is open for all its runs
+        self.is_reusable = loader.is_reusable
 
     @cached_property
     def forecasts(self) -> dict[str, AskedChange]:
@@ -35708,26 +35803,37 @@ def files_behind(touches: Sequence[Touch]) -> set[str]:
 
 
 # --- what a pipeline sets ---------------------------------------------------------------
-# TF_VAR_stage: prod, in a workflow  ->  {"stage": ["TF_VAR_stage: prod"]}
+# TF_VAR_stage: ${{ inputs.stage }}, in a workflow  ->  that line, and "stage: prod" in its caller
 #
 # We interpret no pipeline, and only see which names its lines set. A change is taken in two steps:
-# 1. ``pipeline_values`` compares the old code with the new code, under the lines as they were.
-# 2. ``PipelineEdits`` compares the old lines with the new lines, under the new code.
+# 1. ``trial_of_setters`` compares the old code with the new code, under the lines as they were.
+# 2. ``pipeline_edits`` compares the old lines with the new lines, under the new code.
 
+# A file that passes a variable is a pipeline file by its text. These may also just set a name for one.
 PIPELINE_FILES = lazy_pattern(
     r"(?i)/\.(github|circleci|buildkite|gitea|forgejo|gitlab|woodpecker|azuredevops)/|/\.?env(rc|\.[^/]*)?\Z"
     r"|\.(sh|bash|ps1|env|mk)\Z|/\.(drone|travis|woodpecker)\.ya?ml\Z|mise\.toml\Z|/\.?(ci|pipelines)/.*\.ya?ml\Z"
     r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z")
-# These count as pipeline files only if they pass a variable.
-OTHER_RUNNERS = lazy_pattern(r"(?i)dockerfile|compose.*\.ya?ml\Z|\Apackage\.json\Z"
-                             r"|\A(deploy|apply|terraform|tofu)[^.]*(\.(py|rb|js|ts))?\Z")
-HANDED_VARIABLE = lazy_pattern(r"(?i)\bTF_VAR_([\w-]+)|-var[= ]+[\"'\\]*([\w-]+)=")
-VAR_FILE = "-var-file"
-HANDED_FILE = lazy_pattern(r"-var-file[= ]+[\"']?((?:\$\{\{.*?\}\}|[^\s\"'])+)")
+NEVER_RUN = lazy_pattern(r"\.(txt|mdx|html?|svg|log|patch|diff|hcl|tfstate|backup)\Z")
+MAY_PASS_VARIABLE = r"TF_VAR_|[^a-z]-var([^a-z]|$)|\.tfvars|dflook/"  # for git grep too
+HANDED_VARIABLE = lazy_pattern(r"\bTF_VAR_([\w-]+)|(?<!\w)-var[= ]+[\"'\\]*([\w-]+)=")
+SHELL_WORD = r"(?:\$\{\{.*?\}\}|[^\s\"'])"  # one piece of it
+ANY_VARIABLE, VAR_FILE, WORKSPACE_NAME = "TF_VAR_*", "-var-file", "TF_WORKSPACE"
+CHOSEN_BY_OPTION = {
+    VAR_FILE: lazy_pattern(rf"-var-file[= ]+[\"']?({SHELL_WORD}+)"),
+    WORKSPACE_NAME: lazy_pattern(rf"workspace (?:select|new) +(?:-\S+ +)*[\"']?({SHELL_WORD}+)")}
+COMPUTED_NAME = lazy_pattern(r"TF_VAR_(?![\w*@<])|TF_VAR_\w*_[${]|(?<!\w)-var[= ]+[\"'\\]*[${%]")
+WRITTEN_TFVARS = lazy_pattern(
+    rf"((?<![-=])>|\btee( -a)? | --?o(ut(put)?)?[= ]|\bcp .*://\S+ ) *[\"']?{SHELL_WORD}*\.tfvars\b"
+    r"|\.tfvars(\.json)?[\"'], *[\"'][wa]|write_?[fF]ile.*\.tfvars")
+ONLY_PRINTING = lazy_pattern(r"(?!.*[>|;&`])(- )?(run: )?@?(echo|printf|\$\((info|error|warning))\b")
 VALUE_FOLLOWS = lazy_pattern(r"(?i)(:|: *[|>]-?|name: *\W?TF_VAR_\w+\W?)\Z")  # as YAML allows
-ASSIGNED_NAME = lazy_pattern(r"(?<![\w-])([A-Za-z_][\w-]*)[\"']?\s*[:?]?[:=]")
-
-
+ASSIGNED_NAME = lazy_pattern(r"(?<![\w$.-])([A-Za-z_][\w-]*)[\"'\]]*\s*[:?+]?[:=](?!=)")
+NEXT_OPTION = lazy_pattern(
+    r"\s(?=-(?:var|no-color|input|auto-approve|lock|out|parallelism|detailed|compact)\b)")
+USED_NAME = lazy_pattern(  # an input or a key of a matrix belongs to its file, unlike the others
+    r"\b(?:inputs|matrix(?:\.[\w-]+)?|parameters)\.([\w-]+)"
+    r"|(?:\b(?:env|outputs|variables)\.|\$env:|\$[({]?|\{\{ *\.|\benviron(?:\.get)?\W+)(\w+)")
 RUNS_TERRAFORM = lazy_pattern(  # or may, through a job that another repository has
     r"(?i)terraform|tofu|terragrunt|terramate|atlantis|\btf(\b|_)|-var\b|/workflows/\S+@|\binclude:"
     r"|\btemplate:")
@@ -35742,11 +35848,12 @@ ONLY_READING = lazy_pattern(  # a command that reads a configuration, and starts
     r"|(terraform|tofu)( -chdir=\S+)? (validate|fmt|test)\b)")
 SCANNING_ACTION = rf"""["']?[\w-]+/(action-)?({SCANNERS})(-github)?(-action)?@"""
 # A workflow that has only these besides neither applies, nor starts something that could.
-PREPARING_COMMAND = lazy_pattern(r"(?!.*(`|\$\(|-out\b))((cd|echo|set|ls|cat|exit)\b|#"
-                                 r"|(terraform|tofu)( -chdir=\S+)? (init|plan|-*version)\b)")
+PREPARING_COMMAND = lazy_pattern(
+    r"(?!.*(`|\$\())((cd|echo|export|set|ls|cat|tee|grep|jq|head|tail|exit|true)\b|#|\d\Z|(terraform"
+    r"|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
 PREPARING_ACTION = lazy_pattern(
-    rf"""{SCANNING_ACTION}|["']?(actions/(checkout|cache)|[\w-]+/(setup-[\w-]+|login|auth"""
-    r"|configure-aws-credentials))@")
+    rf"""{SCANNING_ACTION}|["']?(actions/(checkout|cache|github-script|upload-artifact)"""
+    r"|[\w-]+/(setup-[\w-]+|[\w-]*comment[\w-]*|login|auth|configure-aws-credentials))@")
 
 
 def with_plain_options(text: str) -> str:
@@ -35773,6 +35880,20 @@ def is_pipeline_file(folder: str, name: str) -> bool:
     return has_match(PIPELINE_FILES, f"/{name}") or has_match(PIPELINE_FILES, f"/{folder}/x{dot and '.' + extension}")
 
 
+@cached_for_one_command
+def files_found_by_git(top: str) -> set[str]:
+    """Return the files of a work tree that may pass a variable. git reads them faster than we do."""
+    names = git_answer(top, "grep", "-lzIE", "--untracked", "-e", MAY_PASS_VARIABLE)
+    return {path_in(top, name) for name in names.split("\0")}
+
+
+def may_pass_variable(disk: Disk, path: str) -> bool:
+    """Return False for a file that is not worth reading for what it passes to Terraform."""
+    if isinstance(disk, GitDisk) and not (path in disk.entries or path in files_found_by_git(disk.top)):
+        return False
+    return is_data_file(path) and not NEVER_RUN.search(path)
+
+
 def script_text(disk: Disk, path: str) -> str:
     """Return a file with its options spelled plainly, or "" if it is binary. Or raise OSError."""
     start = disk.read(path, 8000)  # git too calls a file binary if there is a zero among these
@@ -35797,10 +35918,9 @@ def pipeline_files(side: Snapshot) -> dict[str, str | None]:
         folder = whole.name(place)
         for name in names:
             is_sure = is_pipeline_file(folder, name)
-            is_command = "." not in name and folder.rpartition("/")[2] in ("bin", "script", "scripts")
-            if not (is_sure or is_command or has_match(OTHER_RUNNERS, name)):
+            path = f"{place}/{name}"
+            if not (is_sure or may_pass_variable(whole.disk, path)) or DOCUMENTS.search(path):
                 continue
-            path = slashed.join(place, name)
             if not whole.disk.is_file(path) or whole.disk.is_never_cloned(path):
                 continue
             try:
@@ -35808,7 +35928,7 @@ def pipeline_files(side: Snapshot) -> dict[str, str | None]:
             except OSError:
                 texts.update({path: None} if is_sure else {})
                 continue
-            if is_sure or HANDED_VARIABLE.search(text):
+            if is_sure or re.search(MAY_PASS_VARIABLE, text) and not EXAMPLES.search(folder):
                 texts[path] = text
     return texts
 
@@ -35856,7 +35976,8 @@ def commands_of_workflow(text: str) -> Iterator[str]:
 def only_checks(path: str, text: str) -> bool:
     """Return whether a file is a workflow in which each step only prepares, reads or plans."""
     commands = [*commands_of_workflow(text.replace("\r", ""))]
-    hands_on = re.search(r"\b(outputs|workflow_call):", text)
+    keeps_plan = re.search(r"-out\b", text) and re.search("upload-artifact|actions/cache", text)
+    hands_on = keeps_plan or re.search(r"\b(outputs|workflow_call):", text)
     return "/.github/workflows/" in path and bool(commands) and not hands_on and all(
         ONLY_READING.match(each) or PREPARING_COMMAND.match(each) for each in commands) and all(
         map(PREPARING_ACTION.match, re.findall(r"\buses: *(.*)", text)))
@@ -35916,6 +36037,20 @@ MAY_GO_ELSEWHERE = lazy_pattern(r"\b(make|just|task|bash|sh|python3?|GITHUB_ENV|
 TERRAFORM_CALL = lazy_pattern(r"\b(terraform|tofu|terragrunt) +(-chdir=\S+ +)?(plan|apply)\b")
 
 
+def with_depths(lines: Sequence[str], is_hcl: bool) -> Iterator[tuple[int, str]]:
+    """Yield each line with how deep it stands: by the brackets in HCL, and else by its indentation."""
+    if not is_hcl:
+        for line in lines:  # in YAML, a list may stand right below its key
+            yield len(line) - len(line.lstrip()) + line.lstrip().startswith("-"), line
+        return
+    depth = 0
+    # An object in a list has no key, so its first line stands for one.
+    for line in "\n".join(lines).replace("\n{\n", "\n{").splitlines():
+        yield depth, line
+        code = re.sub(r'"(\\.|[^"\\])*"', "", line)
+        depth += sum(map(code.count, "{[(")) - sum(map(code.count, "}])"))
+
+
 def reach_of_lines(lines: Sequence[str]) -> list[range]:
     """Return for each line the step or the job to which it belongs, or else all lines."""
     indents = {at: len(line) - len(line.lstrip()) for at, line in enumerate(lines) if line.strip()}
@@ -35966,21 +36101,63 @@ def directories_of_block(lines: Sequence[str]) -> list[str]:
 
 
 class PipelineLine(NamedTuple):
-    """A line that sets a variable with TF_VAR_ or -var."""
+    """A line that gives a name a value. That of a variable is TF_VAR_NAME, also if it uses -var."""
 
-    file: str
+    name: str
     text: str
-    is_option: bool  # whether it uses -var, which wins over every tfvars file
-    stacks: frozenset[str]  # those in whose directories it plainly runs; if there is none, it is for any
+    file: str = ""
+    is_option: bool = False  # whether it wins over every tfvars file, as -var does
+    stacks: frozenset[str] = frozenset()  # those in whose directories it plainly runs, if not in any
+    is_in_matrix: bool = False
 
 
-def variables_set_in(side: Snapshot, path: str, text: str) -> Iterator[tuple[str, PipelineLine]]:
-    """Yield each line of one pipeline file that sets a variable, with the name of that."""
+def variables_in_line(line: str, following: str) -> Iterator[PipelineLine]:
+    """Yield what a line hands to Terraform itself."""
+    whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
+    for name in sorted({name for name, _ in HANDED_VARIABLE.findall(line)} - {""}):
+        # That a line reads it shows that something sets it, but says nothing about its value.
+        uses = re.findall(rf"(\$[({{]?|env\.)?TF_VAR_{name}\b(:?[-=])?", line)
+        only_reads = all(start and not default for start, default in uses)
+        yield PipelineLine(f"TF_VAR_{name}", "" if only_reads else whole)
+    for option in dict.fromkeys(each.rstrip(" \\") for each in NEXT_OPTION.split(line)):
+        yield from (PipelineLine(f"TF_VAR_{name}", option, is_option=True)
+                    for name in sorted({name for _, name in HANDED_VARIABLE.findall(option)} - {""}))
+    for name, pattern in CHOSEN_BY_OPTION.items():
+        if words := pattern.findall(line):
+            yield PipelineLine(name, " ".join(words))
+    # ``with_plain_options`` has spelled out the names that it sees in what a command writes.
+    has_names = "-var " in (following if "<<" in line else line)
+    if ".tfvars" in line and not has_names and WRITTEN_TFVARS.search(line):
+        yield PipelineLine(ANY_VARIABLE, line, is_option=True)
+    elif COMPUTED_NAME.search(line) and not (ONLY_PRINTING.match(line) or "grep " in line):
+        yield PipelineLine(ANY_VARIABLE, line, is_option="-var" in line)
+
+
+def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
+    """Yield the other names that a line sets. In YAML, ``keys`` are those that it stands under."""
+    names = {*ASSIGNED_NAME.findall(line)}
+    # 1. A default, a value and an item of a list belong to the key above them.
+    if keys and (names & {"default", "value"} or not names and line.startswith("- ")):
+        names = {keys[-1]}
+    # 2. Each step has a "name", and a text that is printed sets nothing.
+    if "with" not in keys and "matrix" not in keys and "name:" in line:
+        names.discard("name")
+    if ONLY_PRINTING.match(line) or VALUE_FOLLOWS.search(line):
+        return
+    for name in sorted(name for name in names if not name.startswith("TF_VAR_")):
+        # 3. Each value in a matrix stands alone.
+        values = re.split(r"[\[\],]", line.partition(":")[2] or line) if "matrix" in keys else [line]
+        yield from (PipelineLine(name, value.strip(" -"), is_in_matrix="matrix" in keys)
+                    for value in values if value.strip())
+
+
+def lines_in_file(side: Snapshot, path: str, text: str) -> Iterator[PipelineLine]:
+    """Yield each line of one pipeline file that sets a name before an apply."""
     stacks = side.whole.layout.stacks
     home = os.path.dirname(path)
     is_local = home in stacks and not re.search(r"\.\.|-chdir|\b(cd|pushd) ", text)
     applying = {*lines_that_may_apply(text)}
-    lines = text.splitlines()
+    lines = [line for line in text.splitlines() if line.strip()]
     reaches = reach_of_lines(lines)
 
     def stacks_in(directories: Iterable[str]) -> frozenset[str]:
@@ -35992,34 +36169,57 @@ def variables_set_in(side: Snapshot, path: str, text: str) -> Iterator[tuple[str
         if is_local:
             return stacks_in(each for each in stacks if home != side.root and is_inside(each, home))
         return stacks_in(directories_of_block(lines[reach.start:reach.stop]))
-    for at, line in enumerate(map(str.strip, lines)):
-        names = HANDED_VARIABLE.findall(line)
-        if not names or line not in applying or line.startswith(("#", "//")):
+    keys: list[tuple[int, str]] = []  # each with its depth
+    for at, (depth, line) in enumerate(with_depths(lines, is_hcl=False)):
+        line = line.strip()
+        if line not in applying or line.startswith(("#", "//")):
             continue
-        own = [] if is_local else directories_of_line(line)
-        places = stacks_in(own) if own else stacks_of_block(reaches[at])
-        whole = " ".join(" ".join(lines[at:at + 2]).split()) if VALUE_FOLLOWS.search(line) else line
-        for in_environment, in_option in dict.fromkeys(names):
-            yield in_environment or in_option, PipelineLine(path, whole, bool(in_option), places)
+        keys = [each for each in keys if each[0] < depth]
+        following = "".join(lines[at + 1:at + 2]).strip()
+        for each in variables_in_line(line, following):
+            own = [] if is_local else directories_of_line(line)
+            yield each._replace(stacks=stacks_in(own) if own else stacks_of_block(reaches[at]))
+        yield from names_in_line(line, [key for _, key in keys])
+        if key := re.fullmatch(r"- name: *(\w+)|([\w-]+):( *[|>]-?)?", line):
+            keys.append((depth, key[1] or key[2]))
 
 
 @cached_for_one_command
-def find_pipeline_variables(side: Snapshot) -> dict[str, list[PipelineLine]]:
-    """Map each variable that the pipeline files of a revision set to the lines that do."""
-    found: dict[str, list[PipelineLine]] = {}
+def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[PipelineLine]]:
+    """Map each name that a pipeline sets to its lines, perhaps only in the files that pass variables."""
+    found = []
     for path, text in pipeline_files(side).items():
-        is_sample = SAMPLE_FILE.search(path) or DOCUMENTS.search(path)
-        if text and HANDED_VARIABLE.search(text) and not is_sample:
-            for name, line in variables_set_in(side, path, text):
-                found.setdefault(name, []).append(line)
-    return found
+        if text is None:
+            found.append(PipelineLine(ANY_VARIABLE, "", path))
+        elif SAMPLE_FILE.search(path) or side.is_skipped(path) or only_checks(path, text.lower()):
+            continue
+        elif re.search(MAY_PASS_VARIABLE, text) or (
+                with_feeders and path not in scripts_apart_from_terraform(side)):
+            found += [each._replace(file=path) for each in lines_in_file(side, path, text)]
+    return grouped(found, lambda each: each.name)
 
 
 def pipeline_lines(side: Snapshot, stack: str, name: str) -> list[PipelineLine]:
-    """Return the lines that may set a variable of one stack before an apply."""
-    return [each for each in find_pipeline_variables(side).get(name, ())
-            if (stack in each.stacks or not each.stacks) and not side.is_skipped(each.file)
-            and not only_checks(each.file, pipeline_texts(side)[each.file])]
+    """Return the lines that may set a name such as TF_VAR_stage for one stack."""
+    lines = lines_by_name(side, not name.startswith("TF_VAR_")).get(name, ())
+    return [each for each in lines if stack in each.stacks or not each.stacks]
+
+
+@cached_for_one_command
+def with_feeding_lines(side: Snapshot, *lines: PipelineLine) -> list[PipelineLine]:
+    """Return some lines, and those that set a name which they use, at any depth."""
+    found = [*lines]
+    asked = set()
+    for line in found:  # the list grows in the loop
+        for own, shared in USED_NAME.findall(line.text):
+            home = line.file if own else ""
+            if (own or shared, home) in asked:
+                continue
+            asked.add((own or shared, home))
+            called_as = re.sub(r"/action\.ya?ml\Z", "", home.lower()).rpartition("/")[2]
+            found += [each for each in lines_by_name(side, True).get(own or shared, ())
+                      if each.file == home or called_as in pipeline_texts(side)[each.file]]
+    return [*dict.fromkeys(found[len(lines):]), *lines]
 
 
 def is_set_by_tfvars(wanted: WantedInput, stack: ComparedStack) -> bool:
@@ -36032,214 +36232,194 @@ def is_set_by_tfvars(wanted: WantedInput, stack: ComparedStack) -> bool:
 def with_pipeline_values(wanted: WantedInput, stack: ComparedStack) -> WantedInput:
     """Add what the pipeline gives an input to the values that we propose, so that none is forgotten."""
     name = wanted.name.removeprefix("TF_VAR_")
-    lines = pipeline_lines(stack.snapshot, stack.pair.stack, name) if wanted.values else []
+    lines = pipeline_lines(stack.snapshot, stack.pair.stack, f"TF_VAR_{name}")
     literal = rf"""(?:TF_VAR_|-var\W+){re.escape(name)}["']?\s*[:=]\s*["']?([\w.-]+)["']?(?:\s|\Z)"""
     given = [value for each in lines for value in re.findall(literal, each.text) or [TO_FILL_IN]]
     return wanted._replace(values=tuple(dict.fromkeys([*wanted.values, *given])))
 
 
-def is_outranked(given: Given | None, lines: Sequence[PipelineLine]) -> bool:
-    """Return whether a variable keeps the value that a run gives it, although a pipeline sets it."""
+def inputs_to_declare(stack: ComparedStack) -> Iterator[WantedInput]:
+    """Yield each variable of a stack that the pipeline sets, except for secrets."""
+    for block in stack.new.of_kind("variable"):
+        name = f"TF_VAR_{block.name}"
+        is_secret = is_set(block, "sensitive") or SECRET_NAME.search(block.name)
+        if pipeline_lines(stack.snapshot, stack.pair.stack, name) and not (
+                is_secret or is_set_by_tfvars(WantedInput(name), stack)):
+            yield WantedInput(name)
+
+
+# --- who can set a variable ---------------------------------------------------------------
+# var.stage has the default "dev", and a workflow has TF_VAR_stage  ->  Setter(TrialKind.PIPELINE, ...)
+
+
+class Setter(NamedTuple):
+    """Who can give a variable another value than it has in a run."""
+
+    kind: TrialKind
+    lines: Sequence[PipelineLine] = ()
+
+    def value_of(self, name: str) -> Unknown:
+        """Return what it gives a variable. Equal lines give equal unknowns."""
+        if not self.lines:
+            return outside_value(OutsideKind.VARIABLE, Origin(f"var.{name}", NOT_GIVEN))
+        recipe = Recipe("input", (name, [each.text for each in self.lines]))
+        return Unknown(None, Origin(f"var.{name}", "the pipeline sets"), recipe)
+
+
+def is_outranked(given: Given | None, lines: Sequence[PipelineLine], environment: Environment) -> bool:
+    """Return whether a variable keeps the value that a run gives it, although some lines set it."""
     if not given or not given.source:
         return False
-    is_chosen_for_check = given.source in ("-var", OWN_SETTINGS) or given.source.startswith("TF_VAR_")
-    is_from_tfvars = bool(given.file) and not given.source.endswith((".hcl", ".hcl.json"))
-    return is_chosen_for_check or is_from_tfvars and not any(each.is_option for each in lines)
+    is_chosen = given.source in ("-var", OWN_SETTINGS) or given.source.startswith("TF_VAR_")
+    is_declared = environment.block and given.source in environment.var_files
+    is_from_tfvars = given.file and not given.source.endswith((".hcl", ".hcl.json"))
+    return bool(is_chosen or is_declared or is_from_tfvars and not any(each.is_option for each in lines))
 
 
-def variables_without_value(config: Config) -> set[str]:
-    """Return the required variables of a run that nothing here gives a value."""
-    inputs = config.inputs
-    return set() if inputs.others else {
-        block.name for block in config.of_kind("variable")
-        if "default" not in block.body and block.name not in inputs.variables}
+def is_off(variable: Block) -> bool:
+    """Return whether a variable has a default such as false, 0, null or an empty collection."""
+    return not unmarked(constant_value(variable.body["default"]))
 
 
-def pipeline_values(run: Run, forecast: Forecast) -> OtherValues:
-    """Return an unknown for each variable that a pipeline sets, made of the lines that set it.
+def setter_of(binder: Binder, side: RunSide, config: Config, variable: Block) -> Setter | None:
+    """Return who can set a variable of one side of a run. The first of these that fits holds.
 
-    1. A variable that the old code declares has the old lines on both sides, and a new one the new lines.
-    2. A declared environment stands in for the pipeline, except where a variable comes or goes.
-    3. A pipeline file that we cannot read may set any variable.
-    4. A variable that has no value in either revision is unknown in the run already.
+    1. A pipeline file sets it, or sets variables without naming them, and nothing outranks that.
+    2. The directory is a reusable module, and whoever runs the check does not set it.
+    3. It is off by default, in a stack that is seen to get values from outside the repository.
     """
-    old, new = run.revisions.old, run.revisions.new
-    roots = forecast.old, forecast.new
-    is_unreadable = None in [*pipeline_files(old).values(), *pipeline_files(new).values()]
-    without_value = [variables_without_value(each.config) for each in roots]
-    sides: list[Document] = [{}, {}]
-    for root, values in zip(roots, sides):
+    tree, stack, environment = side
+    given = config.inputs.variables.get(variable.name)
+    for name in (f"TF_VAR_{variable.name}", ANY_VARIABLE):
+        lines = pipeline_lines(tree, stack, name)
+        if lines and not is_outranked(given, lines, environment):
+            return Setter(TrialKind.PIPELINE, lines)
+    if is_reusable_module(binder, tree, stack):
+        return None if given and not given.file else Setter(TrialKind.CALLER)
+    keeps_default = "default" in variable.body and not (given or config.inputs.others)
+    if keeps_default and is_off(variable) and gets_values_from_outside(config):
+        return Setter(TrialKind.SWITCHES)
+    return None
+
+
+@cached_for_one_command
+def setters_in(binder: Binder, run: Run, forecast: Forecast) -> list[dict[str, Setter]]:
+    """Return who can set each variable of the old and the new side of a run, as before the change.
+
+    A variable that the change adds is set only where a pipeline file has its name.
+    """
+    assert run.old and run.new
+    found: list[dict[str, Setter]] = [{}, {}]
+    for root, setters in zip((forecast.old, forecast.new), found):
         for block in root.config.of_kind("variable"):
-            name = block.name
-            then, now = pipeline_lines(old, run.pair.former, name), pipeline_lines(new, run.pair.stack, name)
-            was_declared, is_declared = (block.address in each.config.blocks for each in roots)
-            lines = then if was_declared else now
-            has_same_lines = [each.text for each in then] == [each.text for each in now]
-            if all(name in each for each in without_value):
-                continue
-            if run.environment.is_declared and (has_same_lines or was_declared and is_declared):
-                continue
-            if (lines or is_unreadable) and not is_outranked(root.inputs.variables.get(name), lines):
-                origin = Origin(block.address, "the pipeline sets")
-                values[name] = Unknown(None, origin, Recipe("input", (name, [each.text for each in lines])))
-    return OtherValues(sides[1], sides[0])
+            is_added = block.address not in forecast.old.config.blocks
+            setter = setter_of(binder, run.new if is_added else run.old, root.config, block)
+            if setter and (not is_added or any(
+                    block.name.lower() in pipeline_texts(run.new.tree).get(each.file, "")
+                    for each in setter.lines)):
+                setters[block.name] = setter
+    return found
 
 
-class PipelineEdits:
-    """Finds the changed lines that set what a stack gets from outside. It interprets no pipeline."""
+# --- edits of a pipeline ------------------------------------------------------------------
+# "stage: dev" becomes "stage: prod", and feeds TF_VAR_stage  ->  Assumption.SAME_PIPELINE.broken(...)
 
-    def __init__(self, revisions: Revisions, paths: Iterable[str]) -> None:
-        self.revisions = revisions
-        self.binder = binder = listed_runs(revisions).binder
-        self.old = binder.old
-        self.new = binder.new
-        self.sides = {path: (self.lines_in(self.old, binder.in_old(path)),
-                             self.lines_in(self.new, path)) for path in paths
-                      if not DOCUMENTS.search(path) and path != self.new.own_settings.path}
 
-    @staticmethod
-    def lines_in(side: Snapshot, path: str) -> dict[str, list[str]]:
-        """Map each name that a file may set for a stack, in lower case, to the lines that do."""
-        text = ""
-        with suppress(OSError, ValueError):  # it may be on one side only
-            text = script_text(side.disk, path)
-        handed = {"".join(names).lower() for names in HANDED_VARIABLE.findall(text)}
-        is_pipeline = PIPELINE_FILES.search(f"/{slashed.relpath(path, side.root)}")
-        found: dict[str, list[str]] = {}
-        lines = lines_that_may_apply(text) if handed or is_pipeline else []
-        for line, following in zip(lines, [*lines[1:], ""]):
-            names = {"".join(names) for names in HANDED_VARIABLE.findall(line)}
-            # Each step of a workflow has a "name", so a bare word has to look like a variable.
-            names.update(name for name in ASSIGNED_NAME.findall(line)
-                         if name.isupper() or name.lower() in handed - {"name"}
-                         or line.removeprefix("export ").startswith(f"{name}="))
-            if not line.startswith(("#", "//")):
-                for name in {*map(str.lower, names)}:
-                    whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
-                    found.setdefault(name, []).append(re.sub("[\"']", "", whole))
-            if (files := HANDED_FILE.findall(line)) and not line.startswith(("#", "//")):
-                found.setdefault(VAR_FILE, []).append(" ".join(files))
-        return found
+class PipelineEdit(NamedTuple):
+    """The lines that one file has for one name, before and after a change."""
 
-    @cached_property
-    def moved(self) -> Counter[tuple[str, tuple[str, ...], bool]]:
-        """Counts the names with their lines that a file loses, under True, or that it gets."""
-        return Counter((name, tuple(lines), side is sides[0]) for sides in self.sides.values()
-                       for side in sides for name, lines in side.items()
-                       if not all(name in each for each in sides))
+    file: str
+    name: str
+    then: tuple[str, ...]
+    now: tuple[str, ...]
 
-    def changed_names(self, path: str) -> list[str]:
-        """Return the names whose lines a file changes. A line that only moves changes nothing."""
-        then, now = self.sides[path]
-        found = []
-        for name in sorted({*then, *now} - {VAR_FILE}):
-            old, new = then.get(name, []), now.get(name, [])
-            # The same lines may have gone from another file, or have come to one.
-            if not (old and new) and self.moved[name, tuple(old + new), bool(new)]:
-                continue
-            is_only_repeated = {*old} == {*new} and len(old) < len(new)
-            if old != new and not is_only_repeated:
-                found.append(name)
-        return found
 
-    def has_other_files(self, path: str) -> bool:
-        """Return whether a line passes other files of variables, which have not just moved."""
-        then, now = (side.get(VAR_FILE, []) for side in self.sides[path])
-        changed = {*map(os.path.basename, self.binder.changed)}
-        return bool(now) and any(changed.isdisjoint(map(os.path.basename, line.split()))
-                                 for line in {*then} - {*now})
+def edits_of_lines(revisions: Revisions, lines: Sequence[list[PipelineLine]]) -> Iterator[PipelineEdit]:
+    """Yield what differs between some old and some new lines, with those that feed them.
 
-    @cached_property
-    def takers(self) -> dict[str, list[SupposedChange]]:
-        """Maps each name that stacks take from outside, in lower case, to what it gives a value."""
-        found: dict[str, list[SupposedChange]] = {}
-        for stack in sorted(self.new.stacks):
-            former = self.binder.in_old(stack)
-            if not self.old.has_files(former):
-                continue
-            config = self.new.config_of(stack)
-            for block in config.of_kind("variable"):
-                if block.address in self.old.config_of(former).blocks:
-                    # With -var site=$CODE, a line that sets CODE sets that variable too.
-                    lines = " ".join(each.text for each in pipeline_lines(self.new, stack, block.name))
-                    sources = re.findall(rf"{re.escape(block.name)}\W*?[=:] *[^\s$]*\$[({{ ]*(?:env\.)?(\w+)", lines)
-                    for name in {each.lower() for each in (block.name, *sources)}:
-                        found.setdefault(name, []).append((stack, (block.address,)))
-            unit = self.new.unit_in(stack)
-            if unit:
-                for file in unit.every_file:
-                    for whole, name in re.findall(r'get_env\(\s*"((?:TF_VAR_)?(\w+))"',
-                                                  file.settings.text):
-                        found.setdefault(name.lower(), []).append((stack, (f"${whole}",)))
-            if self.new.refers_to_workspace(stack):
-                found.setdefault("tf_workspace", []).append((stack, (NO_WORKSPACE.name,)))
-        return found
+    1. A line that moves to another file or is repeated changes nothing, also in a new file.
+    2. A value that a matrix only gains or only loses is another run.
+    """
+    def by_file_and_name(side: Snapshot, own: list[PipelineLine]) -> dict[Any, list[PipelineLine]]:
+        return grouped(with_feeding_lines(side, *(each for each in own if each.text)),
+                       lambda each: (revisions.in_new(side, each.file), each.name))
+    sides = [*map(by_file_and_name, (revisions.old, revisions.new), lines)]
+    old, new = ({key: tuple(re.sub("[\"']", "", each.text) for each in same)
+                 for key, same in side.items()} for side in sides)
+    gone, came = ({texts for key, texts in own.items() if key not in other}
+                  for own, other in ((old, new), (new, old)))
+    known = set().union(*old.values())
+    for key in sorted(key for key in {*old, *new} if key[0] in revisions.changed):
+        then, now = old.get(key, ()), new.get(key, ())
+        is_moved = now in gone if not then else not now and then in came
+        is_in_new_file = not revisions.old.disk.exists(revisions.in_old(key[0]))
+        is_repeated = {*then} == {*now} and len(then) < len(now) or is_in_new_file and known >= {*now}
+        is_other_run = all(each.is_in_matrix for side in sides for each in side.get(key, ())) and (
+            then and now and ({*then} <= {*now} or {*then} >= {*now}))
+        if then != now and not (is_moved or is_repeated or is_other_run):
+            yield PipelineEdit(key[0], key[1], then, now)
 
-    def is_out_of_reach(self, file: str, name: str, stack: str, path: Path) -> bool:
-        """Return whether the changed lines for a name cannot give a stack's variable another value."""
-        variable = path[0].removeprefix("var.")
-        sides = (self.old, self.binder.in_old(stack)), (self.new, stack)
-        every = [each for side, _ in sides for each in find_pipeline_variables(side).get(variable, ())]
-        changed = operator.xor(*({*side.get(name, ())} for side in self.sides[file]))
-        # 1. A tfvars file wins over everything but -var.
-        given = self.new.given_inputs(stack).variables.get(variable)
-        if given and ".tfvars" in given.source and "-var" not in " ".join(changed) and is_outranked(given, every):
-            return True
-        # 2. They plainly run in the directories of other stacks.
-        then, now = ([each.text for each in pipeline_lines(*side, variable)] for side in sides)
-        is_placed = any(each.stacks and each.file in (file, self.binder.in_old(file)) for each in every)
-        return is_placed and then == now and all(map(HANDED_VARIABLE.search, changed))
 
-    def is_pipeline(self, path: str) -> bool:
-        """Return False for a script of the application, whose variables reach no stack."""
-        sides = (self.new, path), (self.old, self.binder.in_old(path))
-        return any(side.disk.exists(file) and file not in scripts_apart_from_terraform(side)
-                   for side, file in sides)
+def lines_of_inputs(listing: RunListing, stack: str) -> Iterator[tuple[str, list[list[PipelineLine]]]]:
+    """Yield each input that a stack takes from a pipeline, with its old and its new lines."""
+    old, new = listing.revisions.old, listing.revisions.new
+    former = listing.revisions.in_old(stack)
 
-    def takers_of(self, path: str, name: str) -> list[SupposedChange]:
-        """Return the stacks and the variables for which the lines of a file may set a name."""
-        then, now = (" ".join(side.get(name, ())) for side in self.sides[path])
-        if name in self.takers and not (HANDED_VARIABLE.search(then + now) or self.is_pipeline(path)):
-            return []
-        found = [each for each in self.takers.get(name, ()) if not self.is_out_of_reach(path, name, *each)]
-        # A unit whose module is not here may have any variable.
-        remote = (stack for stack in sorted(self.new.stacks)
-                  if (unit := self.new.unit_in(stack)) and not unit.module)
-        return found + [(stack, (f"var.{name}",)) for stack in remote if HANDED_VARIABLE.search(then)]
+    def lines(name: str) -> list[list[PipelineLine]]:
+        return [pipeline_lines(old, former, name), pipeline_lines(new, stack, name)]
+    unit = new.unit_in(stack)
+    names = [each.name for each in new.config_of(stack).of_kind("variable")
+             if each.address in old.config_of(former).blocks]
+    if unit and not unit.module:  # it may have any variable
+        names = [name.removeprefix("TF_VAR_") for name in lines_by_name(old, False)
+                 if name.startswith("TF_VAR_")]
+    unnamed = lines(ANY_VARIABLE)
+    for name in names:
+        # Where names are computed, that of a variable probably comes from one like it.
+        alike = [lines(name), lines(name.upper())] if any(unnamed) else []
+        found = [[line for each in side for line in each]
+                 for side in zip(lines(f"TF_VAR_{name}"), unnamed, *alike)]
+        given = new.given_inputs(stack).variables.get(name) if any(found) else None
+        if not (given and given.file and is_outranked(given, found[0] + found[1], NO_ENVIRONMENT)):
+            yield f"var.{name}", found
+    for file in unit.every_file if unit else ():
+        for name in re.findall(r'get_env\(\s*"(\w+)"', file.settings.text):
+            yield f"${name}", lines(name)
+    if new.refers_to_workspace(stack):
+        yield NO_WORKSPACE.name, lines(WORKSPACE_NAME)
 
-    def leads_to_no_apply(self, path: str) -> bool:
-        """Return whether a file is a workflow that only checks, before and after the change."""
-        sides = (self.new, path), (self.old, self.binder.in_old(path))
-        return "/.github/" in path and all(only_checks(file, pipeline_texts(side).get(file, ""))
-                                           for side, file in sides if side.disk.exists(file))
 
-    def doubts_in(self, path: str) -> Iterator[NotCompared]:
-        """Yield a part for each name that a file sets in another way."""
-        file = self.new.name(path)
-        if self.has_other_files(path):
-            part = Assumption.SAME_PIPELINE.broken(
-                file, "A changed line passes other tfvars files")
-            yield part._replace(stakes=(Stake(file, Harm.UNSEEN, stack=""),))
-        for name in self.changed_names(path):
-            if takers := self.takers_of(path, name):
-                what = takers[0][1][0] if takers[0][1][0].startswith("var.") else name.upper()
-                stacks = {self.new.name(stack): None for stack, _ in takers}
-                where = "this stack" if [*stacks] == ["."] else some_with_production(stacks, 2)
-                part = Assumption.SAME_PIPELINE.broken(
-                    file, f"A changed line sets {what}, which {where} may get from outside")
-                lines = ascii([self.new.own_settings.name_of(path), name,
-                               *(side.get(name) for side in self.sides[path])])
-                ground = Ground(lines, frozenset([path, name]))
-                yield part.supposing(*takers)._replace(grounds=(ground,))
-
-    def open_parts(self) -> Iterator[NotCompared]:
-        """Yield what the changed lines leave open."""
-        for path in self.sides:
-            for part in self.doubts_in(path):
-                if self.leads_to_no_apply(path):
-                    part = part.supposing()._replace(
-                        reason=f"{part.reason} But this workflow applies nothing.")
-                yield part._replace(files=(path,))
+def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotCompared]:
+    """Yield what the changed lines of some files leave open."""
+    revisions = listing.revisions
+    old, new = revisions.old, revisions.new
+    if not any(path in pipeline_files(new) or revisions.in_old(path) in pipeline_files(old)
+               for path in paths):
+        return
+    # 1. A line passes other tfvars files, which have not just moved.
+    for edit in edits_of_lines(revisions, [lines_by_name(side, True).get(VAR_FILE, [])
+                                           for side in (old, new)]):
+        is_other = any(revisions.changed_names.isdisjoint(map(os.path.basename, line.split()))
+                       for line in {*edit.then} - {*edit.now})
+        if edit.file in paths and edit.now and is_other:
+            file = new.name(edit.file)
+            part = Assumption.SAME_PIPELINE.broken(file, "A changed line passes other tfvars files")
+            yield part._replace(stakes=(Stake(file, Harm.UNSEEN, stack=""),), files=(edit.file,))
+    # 2. A line sets an input of some stacks.
+    takers: dict[PipelineEdit, dict[SupposedChange, None]] = {}
+    for stack in filter(listing.pairing.in_place, sorted(new.stacks)):
+        for node, lines in lines_of_inputs(listing, stack):
+            for edit in edits_of_lines(revisions, lines) if any(lines) else ():
+                takers.setdefault(edit, {})[stack, (node,)] = None
+    for edit in sorted(each for each in takers if each.file in paths):
+        what = some([*{node.lstrip("$"): None for _, (node,) in takers[edit]}], 2)
+        stacks = {new.name(stack): None for stack, _ in takers[edit]}
+        where = "this stack" if [*stacks] == ["."] else some_with_production(stacks, 2)
+        part = Assumption.SAME_PIPELINE.broken(
+            new.name(edit.file), f"A changed line sets {what}, which {where} may get from outside")
+        ground = Ground(ascii(edit._replace(file=new.own_settings.name_of(edit.file))),
+                        frozenset([edit.file, edit.name]))
+        yield part.supposing(*takers[edit])._replace(grounds=(ground,), files=(edit.file,))
 
 
 # --- other ways to run a stack --------------------------------------------------------
@@ -36275,20 +36455,17 @@ class OtherWay(NamedTuple):
 
     name: TrialName
     trial: OtherValues
-    condition: str  # it completes "It may be lost ...", as in 'where var.stage is "prod"'
+    condition: str = ""  # it completes "It may be lost ...", as in 'if var.stage is "prod"'
     wanted: tuple[WantedInput, ...] = ()
     blocks: AbstractSet[str] | None = None  # those about which it tells something, if not all
     outcome: Outcome | None = None  # its comparison, if that has been made already
     untraced: AbstractSet[str] = frozenset()  # further blocks, for which it only has stakes
+    place: str = ""  # the lines of the edits that only it meets
+    setters: Mapping[str, Setter] = {}  # by the name of the variable
 
     def counts_for(self, node: str) -> bool:
         """Return whether what it does to a block or an output is a part of the answer."""
         return self.blocks is None or node in self.blocks or node in self.untraced
-
-
-def is_off(variable: Block) -> bool:
-    """Return whether a variable has a default such as false, 0, null or an empty collection."""
-    return not unmarked(constant_value(variable.body["default"]))
 
 
 @cached_for_one_command
@@ -36520,7 +36697,7 @@ class RunToVary(NamedTuple):
 def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
     """Yield the run that weighs the edits which no other run meets."""
     stack, outcome, forecast, ledger, shown = run
-    is_settled = stack.listed.then or stack.listed.is_chosen
+    is_settled = stack.listed.then or stack.listed.is_chosen or stack.is_reusable
     if is_settled or not (forecast.affected and run.is_telling):
         return
     edits = UnmetEdits(outcome, ledger)
@@ -36536,9 +36713,8 @@ def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
     untraced = known if len(ledger.edits_of(outcome)) > MOST_EDITS_BEHIND_A_STAKE else set()
     causes = edits.causes_of(news | known - untraced)
     if causes or untraced:
-        how = f"by the edit at {some([*causes], 2)}, which matters only with other variable values"
-        yield OtherWay(TrialName(TrialKind.EDITS), free, how, (), set().union(*causes.values()),
-                       trial, untraced)
+        yield OtherWay(TrialName(TrialKind.EDITS), free, blocks=set().union(*causes.values()),
+                       outcome=trial, untraced=untraced, place=some([*causes], 2))
 
 
 def trials_of_choices(run: RunToVary) -> Iterator[OtherWay]:
@@ -36568,80 +36744,79 @@ def trials_of_choices(run: RunToVary) -> Iterator[OtherWay]:
         which = f"is {text}" if text else "has another value"
         wanted = WantedInput(f"TF_VAR_{variable.name}", (default, value if text else TO_FILL_IN))
         yield OtherWay(TrialName(TrialKind.CHOICE, variable.address, text),
-                       OtherValues({variable.name: value}), f"where {variable.address} {which}",
+                       OtherValues({variable.name: value}), f"if {variable.address} {which}",
                        (wanted,))
     if len(choices) > MOST_CHOICES:
         yield OtherWay(TrialName(TrialKind.CHOICE), OtherValues(opened),
                        f"in one of over {MOST_CHOICES} choices, which are too many to try")
 
 
+def trial_of_setters(run: RunToVary, *kinds: TrialKind) -> Iterator[OtherWay]:
+    """Yield the run in which each variable with some kind of setter is unknown, if that tells more."""
+    stack, outcome, forecast, *_ = run
+    roots = forecast.old, forecast.new
+    sides = [{name: setter for name, setter in side.items() if setter.kind in kinds}
+             for side in setters_in(stack.loader.observer.binder, outcome.run, forecast)]
+    # A variable without any value is unknown in the run itself.
+    lacking = [variables_without_value(each.config) for each in roots]
+    sides = [{name: side[name] for name in side if name not in lacking[0] & lacking[1]} for side in sides]
+    overridden = [(root, name) for root, side, own in zip(roots, sides, lacking)
+                  for name in side if name not in own]
+    meets_edit = any(not forecast.affected.isdisjoint(reach_of(root.config, frozenset([f"var.{name}"])))
+                     for root, name in overridden)
+    if run.is_telling and (sides[0].keys() != sides[1].keys() or meets_edit or overridden and outcome.stakes):
+        setters = {**sides[0], **sides[1]}
+        old, new = ({name: setter.value_of(name) for name, setter in side.items()} for side in sides)
+        kind = next(each for each in kinds if any(each is own.kind for own in setters.values()))
+        yield OtherWay(TrialName(kind), OtherValues(new, old), setters=setters)
+
+
 def trial_of_switches(run: RunToVary) -> Iterator[OtherWay]:
     """Yield the run with all switches turned on, if a stack gets values from outside."""
-    old = run.forecast.old.config
-    is_settled = run.stack.listed.now and not run.outcome.run.environment.is_declared
-    switches = [each for name, each in defaults_that_matter(run.forecast).items()
-                if is_off(old.blocks[name])]
-    if switches and gets_values_from_outside(old) and not is_settled:
-        yield OtherWay(TrialName(TrialKind.SWITCHES), OtherValues(any_values(switches)), "")
+    return trial_of_setters(run, TrialKind.SWITCHES)
 
 
-def trial_of_pipeline(run: RunToVary) -> Iterator[OtherWay]:
-    """Yield the run in which each variable that a pipeline sets is unknown, if that tells more."""
-    stack, outcome, forecast, *_ = run
-    if not run.is_telling:
-        return
-    trial = pipeline_values(outcome.run, forecast)
-    # A variable without any value is unknown in the run itself.
-    overridden = [(root, f"var.{name}") for root, values in
-                  ((forecast.old, trial.old_values), (forecast.new, trial.values)) for name in values
-                  if "default" in root.config.blocks[f"var.{name}"].body or name in root.inputs.variables]
-    meets_edit = any(not forecast.affected.isdisjoint(reach_of(root.config, frozenset([address])))
-                     for root, address in overridden)
-    is_one_sided = trial.values.keys() != trial.old_values.keys()
-    if is_one_sided or meets_edit or overridden and outcome.stakes:
-        names = sorted(address for _, address in overridden) or sorted(
-            f"var.{name}" for name in trial.values.keys() ^ trial.old_values.keys())
-        names = [*dict.fromkeys(names)]
-        revisions = outcome.run.revisions
-        files = sorted({side.name(each.file) for name in names for side, place in (
-            (revisions.old, stack.pair.former), (revisions.new, stack.pair.stack))
-            for each in pipeline_lines(side, place, name.removeprefix("var."))})
-        unreadable = [f"the unreadable {side.name(path)}" for side in (revisions.new, revisions.old)
-                      for path, text in pipeline_files(side).items() if text is None]
-        yield OtherWay(TrialName(TrialKind.PIPELINE), trial,
-                       f"where {some(files or unreadable[:1], 2)} sets {some(names, 3)}")
-
-
-def trial_of_callers(run: RunToVary) -> Iterator[OtherWay]:
-    """Yield the run of a reusable module in which its users set each variable that it had."""
-    old, new = run.forecast.old, run.forecast.new
-    had = [each for each in left_at_default(new) if each.address in old.config.blocks]
-    if had and run.forecast.affected and run.stack.snapshot.layout.is_library:
-        yield OtherWay(TrialName(TrialKind.CALLER), OtherValues(any_values(had)),
-                       "where a caller sets this module's variables")
+def trial_of_pipeline_and_callers(run: RunToVary) -> Iterator[OtherWay]:
+    """Yield the run in which the pipeline and the callers of a module set what they can."""
+    return trial_of_setters(run, TrialKind.PIPELINE, TrialKind.CALLER)
 
 
 # The sharpest comes first, as a loss is told for the first trial that shows it.
 TRIAL_SOURCES: list[Callable[[RunToVary], Iterator[OtherWay]]] = [
-    trial_of_switches, trials_of_choices, trial_of_callers, trial_of_unmet_edits, trial_of_pipeline]
+    trial_of_switches, trials_of_choices, trial_of_unmet_edits, trial_of_pipeline_and_callers]
 
 
-def part_of_trial(way: OtherWay, forecast: Forecast, block: str, fate: str) -> NotCompared:
+def variables_behind(way: OtherWay, trial: Outcome, block: str) -> list[str]:
+    """Return the variables of a trial that decide what it does to a block."""
+    assert trial.forecast
+    sides = trial.forecast.old.config, trial.forecast.new.config
+    names = [*{**way.trial.old_values, **way.trial.values}]
+    reaching = [name for name in names
+                if any(block in reach_of(side, frozenset([f"var.{name}"])) for side in sides)]
+    changes = grouped(trial.own_plan.changes, lambda each: each.block)
+    roots = DoubtRoots(trial.forecast, changes, block).unknowns
+    return [name for name in reaching if f"var.{name}" in roots] or reaching or names
+
+
+def part_of_trial(way: OtherWay, trial: Outcome, block: str, fate: str) -> NotCompared:
     """Return the open part for a block that changes only in another way to run its stack."""
-    config = forecast.old.config
-    names = [f"var.{name}" for name in way.trial.values]
-    names = [name for name in names if block in reach_of(config, frozenset([name]))] or names
-    if way.name.kind is TrialKind.SWITCHES:
-        which = names[0] if len(names) == 1 else f"one of {some(names, 2)}"
-        wanted = tuple(WantedInput(name.replace("var.", "TF_VAR_")) for name in names)
-        return NotCompared(OpenKind.INPUTS, block, f"It {fate} where {which} is set, since the"
-                           " stack gets values from outside.",
-                           wanted=wanted, is_for_other_values=True)
-    wanted = way.wanted
-    if way.name.kind is TrialKind.PIPELINE:
-        wanted = tuple(WantedInput(f"TF_VAR_{name}") for name in way.trial.values)
-    return Assumption.DEFAULT_KEPT.broken(block, f"It {fate} {way.condition}")._replace(
-        wanted=wanted, is_for_other_values=True)
+    names = variables_behind(way, trial, block)
+    which = "one of " * (len(names) > 1) + some([f"var.{name}" for name in names], 3)
+    lines = [line for name in names if name in way.setters for line in way.setters[name].lines]
+    revisions = trial.run.revisions
+    files = {revisions.new.name(revisions.in_new(revisions.old, each.file)) for each in lines}
+    condition = way.condition or {
+        TrialKind.SWITCHES: f"if {which} is set, since the stack gets values from outside",
+        TrialKind.EDITS: f"if {which} has another value"}.get(way.name.kind) or (
+        f"if {some(sorted(files), 2) or 'a caller'} sets {which}")
+    edited = [each.differences[0].path[0] for each in trial.own_plan.changes
+              if each.block == block and each.differences]
+    cause = f": {edited[0]} changes" if edited else ""
+    wanted = way.wanted or tuple(WantedInput(f"TF_VAR_{name}") for name in names if name in way.setters)
+    kind = OpenKind.INPUTS if way.name.kind is TrialKind.SWITCHES else OpenKind.ASSUMPTION
+    place = f" ({way.place})" if way.place else ""
+    return NotCompared(kind, block, f"It {fate} {condition}{cause}{place}.", wanted=wanted,
+                       is_for_other_values=True)
 
 
 def stakes_of_trial(way: OtherWay, trial: Outcome) -> dict[str, Stake]:
@@ -36657,7 +36832,7 @@ def news_of_trial(way: OtherWay, trial: Outcome, shown: set[FateOfBlock]) -> Ite
     fates = [each for each in fates_in(trial) if way.blocks is None or each[0] in way.blocks]
     news = {block: fate for block, fate in fates if (block, fate) not in shown}
     # So is a loss that another row or an unmet edit decides, even if a run loses the same block.
-    if way.name.kind not in (TrialKind.SWITCHES, TrialKind.PIPELINE):
+    if not way.setters:
         again = trial.own_losses if way.blocks is None else trial.losers & way.blocks
         news.update(dict.fromkeys(again, TrialFate.LOST))
     shown.update(each for each in fates if each[0] in news)
@@ -36665,7 +36840,7 @@ def news_of_trial(way: OtherWay, trial: Outcome, shown: set[FateOfBlock]) -> Ite
     for block in sorted(news.keys() & stakes.keys() or news):
         stake = stakes.get(block)
         fails = stake and stake.harm is Harm.PLAN_MAY_FAIL
-        part = part_of_trial(way, trial.forecast, block,
+        part = part_of_trial(way, trial, block,
                              "may stop the plan" if fails else news[block].value)
         yield part._replace(stakes=(stake,) if stake else (),
                             wanted=part.wanted or wanted.get(block, ()))
@@ -36674,7 +36849,7 @@ def news_of_trial(way: OtherWay, trial: Outcome, shown: set[FateOfBlock]) -> Ite
     for error in errors_of_forecast(trial.forecast):
         if (error.address, TrialFate.FAILED) not in shown:
             shown.add((error.address, TrialFate.FAILED))
-            part = part_of_trial(way, trial.forecast, error.address, TrialFate.FAILED.value)
+            part = part_of_trial(way, trial, error.address, TrialFate.FAILED.value)
             stake = Stake(error.address, Harm.PLAN_MAY_FAIL, ".", str(way.name))
             yield part._replace(stakes=(stake,))
 
@@ -36723,7 +36898,7 @@ def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
                     trials=(*own.trials, (way.name, trial._replace(
                         stakes=stakes_of_trial(way, trial), outputs=frozenset(outputs)))))
                 # One that speaks for all blocks can meet edits, like a run.
-                if way.blocks is None and way.name.kind is not TrialKind.PIPELINE:
+                if way.name.kind in (TrialKind.SWITCHES, TrialKind.CHOICE):
                     ledger.outcomes.append(trial)
         except ConfigError as error:  # a limit is reached
             part = NotCompared(OpenKind.UNREADABLE, "", f"{error}")
@@ -36752,9 +36927,11 @@ def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iter
             continue
         # A value may come from outside, unless the old run needed none from there, or other runs
         # get this one from their files.
-        if not old.sources or gets_values_from_outside(old) or is_for_callers(old):
+        if not old.sources or gets_values_from_outside(old) or stack.is_reusable:
             files = binder.files_of(run.pair.stack, run.pair.former)
             lacking &= supplied[new.inputs.files.directory] | variables_of(files)
+        lacking = {name for name in lacking
+                   if not pipeline_lines(stack.snapshot, run.pair.stack, f"TF_VAR_{name}")}
         if lacking:
             names = some([f"var.{name}" for name in sorted(lacking)], 3)
             yield NotCompared(
@@ -37521,37 +37698,22 @@ class Scales:
             yield from broken_lookups(self.listing, stack, worst.forecast, change)
 
     @cached_for_one_command
-    def stakes_of_module(self, place: str) -> tuple[Stake, ...] | None:
-        """Return what any caller of a module could lose by its edits, or None if we cannot tell."""
-        revisions = self.listing.revisions
-        former = revisions.in_old(place)
-        is_removed = not configuration_files(place, self.new.disk)
-        if self.new.unit_in(place) or not configuration_files(former, revisions.old.disk):
+    def stakes_of_directory(self, place: str) -> tuple[Stake, ...] | None:
+        """Return what the edits of a directory could lose with any values, or None if we cannot tell."""
+        if is_example(self.new, place) or not self.new.has_files(place):
+            return ()
+        pair = StackPair(place, self.listing.pairing.in_place(place))
+        if self.new.unit_in(place) or not pair.former:
             return None
-        pair = StackPair(place, former, is_removed)
         loader = SideLoader(observed_runs(self.listing), pair, self.downloads)
-        run = Run(revisions, pair, EnvironmentPair("", ANY_ENVIRONMENT, ANY_ENVIRONMENT))
+        run = loader.run_in(EnvironmentPair("", ANY_ENVIRONMENT, ANY_ENVIRONMENT))
         module = compared_stack(loader, {run: []}, self.listing.environments(pair))
-        outputs = {f"output.{name}" for each in module.outcomes for name in each.outputs}
-        # We do not know what a caller does with an output, or which variables it sets.
-        if outputs & module.old.blocks.keys() or not is_removed and has_other_variables(*module.plain):
-            return None
         parts = [*module.not_compared, *lookups_of_changes(self.listing, [module])]
         stakes = [stake for part in parts for stake in self.weighed(part).at_stake]
         stakes += [module.placed(stake, "") for each in module.outcomes
                    for stake in each.stakes.values()]
         return tuple(dict.fromkeys(each._replace(cause="") for each in stakes))
 
-
-def has_other_variables(old: Config, new: Config) -> bool:
-    """Return whether a module requires a variable or refuses a value, so that a call may fail."""
-    def demands(config: Config) -> dict[str, str]:
-        return {each.address: repr([each.body.get(name) for name in ("type", "nullable", "validation")])
-                for each in config.of_kind("variable")}
-
-    def required(config: Config) -> set[str]:
-        return {each.address for each in config.of_kind("variable") if "default" not in each.body}
-    return not (required(new) <= required(old) and demands(old).items() <= demands(new).items())
 
 
 # --- the ledger -----------------------------------------------------------------------
@@ -37561,7 +37723,7 @@ def has_other_variables(old: Config, new: Config) -> bool:
 # A green check is a claim, and needs evidence. So each changed file starts as open, and only what
 # we have seen closes it. An answer is complete only if no file stays open.
 
-NO_KNOWN_USER = "It has changed, but no stack here is known to use it."
+NO_KNOWN_USER = "No root module here is known to use it."
 
 
 class Driver(NamedTuple):
@@ -37698,7 +37860,7 @@ class Bookkeeper:
         return NotCompared(OpenKind.UNUSED_FILE, self.new.name(place), NO_KNOWN_USER,
                            "Run minigraph in that directory, or in one that contains its callers. If nothing applies it, add"
                            f" it to skip in {OWN_SETTINGS}, which takes effect once that is merged.",
-                           stakes=self.scales.stakes_of_module(place) if is_module else None)
+                           stakes=self.scales.stakes_of_directory(place) if is_module else None)
 
     def is_new_module(self, place: str) -> bool:
         """Return whether a directory is new and has no backend, so that it can have no objects."""
@@ -37859,9 +38021,9 @@ class Bookkeeper:
     def ledger(self, parts: Sequence[NotCompared], left_to_others: Collection[str]) -> Ledger:
         """Return the account of each changed file. ``parts`` is what the runs leave open."""
         new = self.new
-        unread = (path for path in sorted(self.revisions.changed) if is_data_file(path)
-                  and not (path in self.readers or path in left_to_others or new.is_skipped(path)))
-        parts = [*parts, *self.driven_stacks(), *PipelineEdits(self.revisions, unread).open_parts()]
+        unread = {path for path in self.revisions.changed if is_data_file(path)
+                  and not (path in self.readers or path in left_to_others or new.is_skipped(path))}
+        parts = [*parts, *self.driven_stacks(), *pipeline_edits(self.scales.listing, unread)]
         left_open = {path for part in parts for path in part.files}
         accounts = []
         for path in sorted(self.revisions.changed):
@@ -38119,7 +38281,40 @@ def compared_stacks(observer: Observer, downloads: Downloads | None,
     if environment:
         choice = choice_in_change(observer.revisions, downloads, environment)
         stacks = [stack.only_in(choice) for stack in stacks]
-    return {stack.pair.stack: with_other_ways(stack, ledger) for stack in stacks}
+    return {each.pair.stack: each
+            for each in without_called_modules([with_other_ways(stack, ledger) for stack in stacks])}
+
+
+def without_called_modules(stacks: list[ComparedStack]) -> list[ComparedStack]:
+    """Leave out each module for which its callers here speak.
+
+    An applied stack always does. A reusable module does unless other callers can lose more.
+    """
+    if not any(each.pair.is_module for each in stacks):
+        return stacks
+    callers: dict[str, set[ComparedStack]] = {}
+    for stack in stacks:
+        for root in (each.forecast.new for each in stack.outcomes if each.forecast):
+            for module in modules_of(scopes_in(root.config))[1:]:
+                callers.setdefault(path_in(root.inputs.files.directory, module.directory), set()).add(stack)
+
+    def is_applied_caller(stack: ComparedStack) -> bool:
+        return not (stack.is_reusable or is_example(stack.snapshot, stack.pair.stack))
+
+    def is_told_by_callers(module: ComparedStack) -> bool:
+        own = callers.get(module.pair.stack, ()) if module.pair.is_module else ()
+        return bool(own) and (any(map(is_applied_caller, own)) or (
+            written_blocks_at_risk(module) <= set().union(*map(written_blocks_at_risk, own))))
+    return [*filterfalse(is_told_by_callers, stacks)]
+
+
+def written_blocks_at_risk(stack: ComparedStack) -> set[tuple[str, str]]:
+    """Return the file and the address in its module of each old block that a stack may lose."""
+    ways = [way for each in stack.outcomes for way in (each, *dict(each.trials).values())]
+    blocks = [(way.forecast.old, shared_graph(way.forecast.old.config)[1].block_of(node))
+              for way in ways if way.forecast for node in way.stakes]
+    return {(path_in(root.inputs.files.directory, block.spot.file), block.address)
+            for root, block in blocks if block}
 
 
 @cached_for_one_command
@@ -38147,14 +38342,21 @@ def choice_in_change(revisions: Revisions, downloads: Downloads | None,
         if each.run.environment.name))
 
 
+FOR_CALLERS = ("Keep the old behavior for such callers, or release this as a breaking change. If this"
+               f" is a root module, declare its environments in {OWN_SETTINGS}.")
+
+
 def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
     """Yield what is open in some stacks, each with the advice that is left to follow.
 
     Stacks that lack the same inputs share their advice.
     """
     def wanted_by(stack: ComparedStack) -> list[WantedInput]:
-        return [with_pipeline_values(each, stack) for part in stack.not_compared for each in part.wanted
-                if not is_set_by_tfvars(each, stack)]
+        wanted = [each for part in stack.not_compared for each in part.wanted
+                  if not (stack.is_reusable or is_set_by_tfvars(each, stack))]
+        # An environment settles only what it sets, so its block needs all that the pipeline sets.
+        wanted += inputs_to_declare(stack) if wanted else ()
+        return [with_pipeline_values(each, stack) for each in wanted]
 
     def blocks_for(stack: ComparedStack) -> tuple[Environment, ...]:
         return to_declare(stack.pair.stack, ways_to_run(stack.outcomes, stack.listed),
@@ -38180,6 +38382,10 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
                                      " row first, or make a real plan.")
             elif part.kind is OpenKind.UNKNOWN_TYPE and part.is_risk:
                 part = part._replace(fix=rows())
+            asks_for_values = part.wanted or NOT_GIVEN in part.reason or part.is_for_other_values
+            if asks_for_values and stack.is_reusable:
+                part = part._replace(reason=part.reason.replace(NOT_GIVEN, "its callers set"),
+                                     fix=FOR_CALLERS, wanted=())
             # Two sets of blocks for one stack would declare its environments twice.
             has_blocks = stack in fixes and (part.wanted or part.kind is OpenKind.POSSIBLE_RUN)
             yield part._replace(fix=fixes[stack], wanted=()) if has_blocks else part
@@ -38230,19 +38436,6 @@ def new_problems_between(change: Revisions) -> list[Diagnostic]:
 # A unit whose module we lack gets another input  ->  Ground(that edit, without its layout)
 #
 # Where no forecast tells what decides, any edit of the files behind a risk may.
-
-def with_depths(lines: Sequence[str], is_hcl: bool) -> Iterator[tuple[int, str]]:
-    """Yield each line with how deep it stands: by the brackets in HCL, and else by its indentation."""
-    if not is_hcl:
-        for line in lines:  # in YAML, a list may stand right below its key
-            yield len(line) - len(line.lstrip()) + line.lstrip().startswith("-"), line
-        return
-    depth = 0
-    # An object in a list has no key, so its first line stands for one.
-    for line in "\n".join(lines).replace("\n{\n", "\n{").splitlines():
-        yield depth, line
-        code = re.sub(r'"(\\.|[^"\\])*"', "", line)
-        depth += sum(map(code.count, "{[(")) - sum(map(code.count, "}])"))
 
 
 def lines_with_their_places(disk: Disk, path: str) -> list[str]:
@@ -47656,7 +47849,7 @@ def asked_stacks(context: Setting, below: StackOrder) -> tuple[Drawn, int]:
     context.view.diagnostics(found)
     off = set() if context.options["full"] else set(below.notes[EXCLUDED])
     note_on_stacks(context, below.causes.open, {**below.notes, EXCLUDED: sorted(off)})
-    if below.snapshot.layout.is_library:
+    if below.snapshot.layout.has_only_modules:
         context.view.note("There is no root module here, so each reusable module is listed as a stack.\n\n")
     off |= in_other_environments(context, below)
     drawn = Drawn(contract(below.deps, below.deps.keys() - off), red=loop_edges(below.deps),

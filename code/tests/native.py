@@ -114,6 +114,8 @@ class Edited(Stacks):
         """Return a line for all that is not compared."""
         return "\n".join(f"{each['address']}: {each['reason']}" for each in self.answer(texts)["not_compared"])
 
+ROOT_MODULE = 'terraform {\n  backend "s3" {}\n}\n'  # without it, a directory is a reusable module
+
 
 def block(heading: str, *lines: str) -> str:
     """Return a block with one argument on each line. A heading such as "x_y.z" stands for a resource."""

@@ -32,7 +32,7 @@ class AVariableKeepsItsDefault(Assumed):
     BY_ROW = block("aws_s3_bucket.a", 'bucket = { dev = "a", prod = "«a¦b»" }[var.stage]')
 
     def test_the_advice_ends_the_doubt(self):
-        texts = {"main.tf": self.STAGE + self.BY_ROW}
+        texts = {"main.tf": BACKEND + self.STAGE + self.BY_ROW}
         advice = self.answer(texts)["not_compared"][0]["fix"].partition("\n")[2]
         self.assertEqual("replace . prod", self.outcome({**texts, ".minigraph.hcl": advice}))
 
@@ -43,11 +43,13 @@ class ThePipelineStays(Assumed):
     WORKFLOW = ".github/workflows/apply.yml"
 
     def test_unless_a_changed_line_sets_a_variable(self):
-        for name, text in ((self.WORKFLOW, "env:\n  TF_VAR_stage: «a¦b»"), (self.WORKFLOW, "env:\n  STAGE: «a¦b»"),
+        for name, text in ((self.WORKFLOW, "env:\n  TF_VAR_stage: «a¦b»"),
+                           (self.WORKFLOW, "env:\n  STAGE: «a¦b»\n  TF_VAR_stage: ${{ env.STAGE }}"),
                            (self.WORKFLOW, "stage: «a¦b»\nrun: tofu apply -var stage=${{ matrix.stage }}"),
-                           ("deploy.sh", "export tf_var_STAGE=«a¦b»"), ("deploy.sh", "tofu apply«¦ -var='stage=b'»"),
+                           ("deploy.sh", "tofu apply«¦ -var='stage=b'»"),
                            (".gitlab-ci.yml", "TF_VAR_stage:\n  value: «a¦b»"), ("a.yml", "- name: TF_VAR_stage\n  value: «a¦b»"),
-                           ("a.sh", "TF_VAR_stage=a\n«TF_VAR_stage=a¦»"), ("ci/prod.env", "# the stage\nexport stage=«a¦b»")):
+                           ("a.sh", "TF_VAR_stage=a\n«TF_VAR_stage=a¦»"),
+                           ("ci/prod.env", "# the stage\nexport stage=«a¦b»\nTF_VAR_stage=$stage")):
             self.assertEqual(f"risk {name}", self.broken({**self.STACK, name: text}), text)
 
 

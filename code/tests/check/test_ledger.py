@@ -24,7 +24,7 @@ class EachFileHasAnAccount(Checked):
             app/more.tf  ->  app/more.tf compared
             app/notes.txt  ->  app/notes.txt unread
             README.md  ->  README.md unread
-            modules/unused/main.tf  ->  modules/unused/main.tf open
+            modules/unused/main.tf  ->  modules/unused/main.tf compared
             ci/prod.tfbackend  ->  ci/prod.tfbackend compared
             stack.tm.hcl  ->  stack.tm.hcl open""", lambda name: self.accounts({name: "# «a¦b»"}))
 
@@ -39,8 +39,8 @@ class EachFileHasAnAccount(Checked):
 
     def test_to_list_a_file_is_not_to_read_it(self):
         self.says(self.accounts({"app/more.tf": block("x_y.b", 'for_each = fileset("${path.module}/units", "*/*.tf")'),
-                                 "app/units/modules/main.tf": STACK + 'locals { a = "«a¦b»" }'}),
-                  "app/units/modules/main.tf open")
+                                 "app/units/examples/main.tf": block('module "m"', 'source = "a/b/«c¦d»"')}),
+                  "app/units/examples/main.tf open")
 
     def test_what_a_run_leaves_open_opens_only_the_files_behind_it(self):
         self.says(self.accounts({"app/more.tf": block("data.local_file.a", 'filename = "a.txt"') + "# «a¦b»",

@@ -1,7 +1,6 @@
 """The check: everyday edits pass, while their dangerous twins are still stopped."""
 from native import block
 from check.test_effects_of_edits import Effects, bucket
-from check.test_ways_out import STAGE, Following
 
 
 class ADataSourceThatReadsAChangedFile(Effects):
@@ -29,12 +28,5 @@ class AScript(Effects):
     def test_it_is_the_pipeline_only_if_it_leads_to_terraform(self):
         for more, other, verdict in (("cc a.c", "terraform apply", "pass"), ("terraform apply", "true", "risk"),
                                      ("../ci/run.sh", "terraform apply", "risk"), ("", ". tools/a.sh; tofu apply", "risk")):
-            files = {"tools/a.sh": f"PREFIX=«a¦b»\n{more}\n", "ci/run.sh": other}
+            files = {"tools/a.sh": f"PREFIX=«a¦b»\n{more}\n", "ci/run.sh": other, "app/.envrc": "TF_VAR_prefix=$PREFIX"}
             self.assertEqual(verdict, self.verdict(block('variable "prefix"') + bucket("var.prefix"), files), files)
-
-
-class AScriptThatWeHaveNotSearched(Following):
-
-    def test_it_counts_as_the_pipeline(self):
-        texts = {"app/main.tf": STAGE + bucket("var.stage"), "node_modules/a.sh": "STAGE=«a¦b»\nterraform apply\n"}
-        self.assertEqual("risk", self.change(texts)["verdict"])

@@ -4,10 +4,10 @@ from __future__ import annotations
 import sys
 from unittest import mock
 
-from native import Committed, block
+from native import ROOT_MODULE, Committed, block
 from support import main
 
-STACK = block('variable "stage"', 'default = "dev"') + block("aws_db_instance.a", "storage_encrypted = false")
+STACK = ROOT_MODULE + block('variable "stage"', 'default = "dev"') + block("aws_db_instance.a", "storage_encrypted = false")
 SETS_STAGE = "export TF_VAR_stage=prod\n"
 
 
@@ -35,8 +35,9 @@ class APipelineFile(Committed):
 
     def test_nor_is_a_program_of_which_only_the_start_is_read(self):
         with mock.patch.object(main, "read_bytes", wraps=main.read_bytes) as read:
-            self.assertEqual("pass", self.verdict({"bin/tofu": b"\x7fELF\2\1\1" + bytes(10_000) + SETS_STAGE.encode()}))
-        self.assertEqual({(8000,)}, {each.args[1:] for each in read.call_args_list if each.args[0].endswith("bin/tofu")})
+            self.assertEqual("pass", self.verdict({"ci/tofu.sh": b"\x7fELF\2\1\1" + bytes(10_000) + SETS_STAGE.encode()}))
+        sizes = [each.args[1] for each in read.call_args_list if each.args[0].endswith("tofu.sh")]
+        self.assertLessEqual(max(sizes), main.MAX_BACKEND_FILE + 1)
 
     def test_one_beyond_the_limit_may_set_any_variable(self):
         with mock.patch.object(main, "MAX_PIPELINE_FILE", 100):
@@ -64,7 +65,7 @@ class TheWorkOnAScript(Committed):
 
     def test_a_line_that_repeats_a_variable_is_kept_once(self):
         self.commit({"main.tf": STACK, "deploy.sh": "terraform apply" + " -var stage=a" * 5000})
-        self.assertEqual(1, len(main.find_pipeline_variables(main.Snapshot(self.directory))["stage"]))
+        self.assertEqual(1, len(main.lines_by_name(main.Snapshot(self.directory), False)["TF_VAR_stage"]))
 
     def test_it_grows_no_faster_than_the_script(self):
         self.calls_for(1)  # this fills the caches

@@ -148,7 +148,7 @@ Not checked:
     it holds data.
     -> Rerun with -get, which downloads modules with tofu or terraform.
        To accept it, fill in REASON and put this into .minigraph.hcl:
-       # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v2 REASON
+       # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v3 REASON
 
 1 risk in 3 touched stacks; 2 resources destroyed; 1 resource left behind.
 """, re.sub(r"stakes=1:\w+", "stakes=1:X",
@@ -185,7 +185,7 @@ class ItNamesWhatItCannotCompare(Edited):
             "It may be destroyed": DATABASES.replace("var.names", "var.names«¦.some»"),
             "It may read a.txt": {
                 "main.tf": block('variable "v"') + block("x_y.z", "text = file(var.v)"), "a.txt": "«1¦2»"},
-            "modules/m: It has changed, but no stack": {"main.tf": OTHER, "modules/m/main.tf": f"«{BUCKET}¦»#"},
+            "modules/m: No root module": {"main.tf": OTHER, "modules/m/main.tf": f"«{BUCKET}¦»"},
         }.items():
             with self.subTest(told):
                 self.assertIn(told, self.left_out(texts))

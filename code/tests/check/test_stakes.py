@@ -60,7 +60,7 @@ class ADoubtIsARiskIfItCouldLoseSomething(Weighed):
 
 
 class AHarmlessRunDoesNotSpeakForAnother(Weighed):
-    SWITCH = STAGE + block('variable "on"', "default = false")
+    SWITCH = 'provider "aws" {}\n' + STAGE + block('variable "on"', "default = false")
     COUNT = "count = var.on ? 1 : 0"
 
     def test_a_missing_module_behind_a_switch(self):

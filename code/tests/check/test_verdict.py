@@ -8,7 +8,7 @@ import sys
 import subprocess
 from unittest import mock
 
-from native import Committed, Edited, block
+from native import ROOT_MODULE, Committed, Edited, block
 from support import CODE, beside, main
 
 BUCKET = block("aws_s3_bucket.a", 'bucket = "a"')
@@ -152,8 +152,10 @@ class NoChangeHasToBeShown(Edited):
 
     def test_an_edit_behind_a_switch_is_named(self):
         text = block('variable "on"', "default = false") + block("aws_s3_bucket.a", "count = var.on ? 1 : 0", 'bucket = "«a¦b»"')
-        self.assertIn("aws_s3_bucket.a: It may be lost by the edit at main.tf:6", self.left_out(text))
-        self.assertIn("aws_s3_bucket.a: It may be lost where var.on is set", self.left_out(text + block('variable "env"')))
+        self.assertIn("aws_s3_bucket.a: It may be lost if a caller sets var.on: bucket changes.", self.left_out(text))
+        text += ROOT_MODULE
+        self.assertIn("It may be lost if var.on has another value: bucket changes (main.tf:6).", self.left_out(text))
+        self.assertIn("aws_s3_bucket.a: It may be lost if var.on is set", self.left_out(text + block('variable "env"')))
 
     def test_a_new_major_release_of_a_provider_is_named(self):
         def needs(version):

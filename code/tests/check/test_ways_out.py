@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 from unittest import mock
 
-from native import Committed, block
+from native import ROOT_MODULE, Committed, block
 from check.test_effects_of_edits import BACKEND, bucket
 from support import CODE, beside
 
@@ -133,7 +133,8 @@ class WhatSettlesAStop(Following):
         rows = ", ".join(f'e{number} = "a"' for number in range(12))
         for text, verdict in ((bucket(f'{{ {rows}, prod = "«a¦b»" }}[var.stage]'), "fail"),
                               (bucket('"a"', '«¦count = var.stage == "prod" ? 1 : 0»'), "risk")):
-            self.assertEqual(verdict, self.after(self.change({"app/main.tf": STAGE + text}), accepts=False)["verdict"])
+            self.assertEqual(verdict, self.after(self.change({"app/main.tf": STAGE + text + ROOT_MODULE}),
+                                                 accepts=False)["verdict"])
 
     def test_a_row_is_complete_and_ends_no_more_than_this_risk(self):
         for settings in ("", "types = <<END\nacme_other | data\nEND\n", "types = <<END\nacme_one | data\nEND\n"):
@@ -165,7 +166,7 @@ class WhatSettlesAStop(Following):
 class ThePipelinesRun(Following):
 
     TEXTS = {"deploy.sh": "TF_VAR_stage=prod tofu apply", "app/main.tf": block('variable "stage"', 'default = "dev"')
-             + block("aws_db_instance.a", '«¦storage_encrypted = var.stage == "dev"»')}
+             + block("aws_db_instance.a", '«¦storage_encrypted = var.stage == "dev"»') + ROOT_MODULE}
 
     def test_a_second_loss_there_makes_the_comment_lapse(self):
         self.assertEqual("pass", self.after(self.change(self.TEXTS))["verdict"])
@@ -183,4 +184,4 @@ class ThePipelinesRun(Following):
     def test_a_pipeline_file_that_cannot_be_read_may_set_any_variable(self):
         self.assertEqual("pass", self.change({"app/main.tf": self.TEXTS["app/main.tf"].replace("==", "!=")})["verdict"])
         with mock.patch("main.pipeline_files", lambda side: {f"{side.root}/deploy.sh": None}):
-            self.assertIn("the unreadable deploy.sh", self.asked()["not_compared"][0]["reason"])
+            self.assertIn("if deploy.sh sets var.stage", self.asked()["not_compared"][0]["reason"])

@@ -5,7 +5,7 @@ import json
 import re
 from unittest import mock
 
-from native import Committed, block
+from native import ROOT_MODULE, Committed, block
 from support import main
 from tables import Checked
 
@@ -56,11 +56,11 @@ class EachLossAndEachRiskIsAStake(Weighed):
                            "cause": "data-loss", "accepted_by": None}], self.answer(texts)["stakes"])
 
     def test_an_edit_of_the_row_dev_does_not_hide_one_of_the_row_prod(self):
-        stage = block('variable "stage"', 'default = "dev"')
+        stage = ROOT_MODULE + block('variable "stage"', 'default = "dev"')
         table = '{ dev = "«a¦b»", prod = "«c¦d»" }'
         self.assertEqual('fail; aws_s3_bucket.a lost; (var.stage = "prod") aws_s3_bucket.a may-be-lost',
                          self.stakes(stage + bucket(f"{table}[var.stage]")))
-        self.assertIn("may be lost by the edit at", self.left_out({"main.tf": stage + bucket(f"{table}[lower(var.stage)]")}))
+        self.assertIn("lost if var.stage has another", self.left_out({"main.tf": stage + bucket(f"{table}[lower(var.stage)]")}))
 
 
 class AnOutputIsFollowedIntoItsReaders(Weighed):
@@ -91,11 +91,11 @@ class WhatReachesNothingIsHarmless(Weighed):
         def unused(text):
             return {"live/main.tf": block('module "m"', 'source = "../modules/used"') + block("terraform", block('backend "s3"')),
                     "modules/used/main.tf": BUCKET, "modules/idle/main.tf": STAGE + text}
-        self.is_harmless(unused(policy('"«a¦b»"')))
-        self.assertEqual("risk; modules/idle aws_s3_bucket.a may-be-lost", self.stakes(unused(bucket('"«a¦b»"'))))
+        self.assertEqual("pass", self.stakes(unused(policy('"«a¦b»"'))))
+        self.assertEqual("fail; modules/idle aws_s3_bucket.a lost", self.stakes(unused(bucket('"«a¦b»"'))))
         for for_callers in (output("o", '"«a¦b»"'), "«¦variable \"more\" {}»\n" + policy('"a"'),
                             block('variable "more"', "type = «string¦number»") + policy('"a"')):
-            self.assertEqual("risk; modules/idle not-checked", self.stakes(unused(for_callers)))
+            self.assertEqual("pass", self.stakes(unused(for_callers)))
         texts = unused(ALookupIsFollowedToo.WRITER)
         texts["live/main.tf"] += block("data.aws_ssm_parameter.a", 'name = "/shop/user"') + ALookupIsFollowedToo.USER
         self.assertEqual("risk; live aws_s3_bucket.a may-be-lost", self.stakes(texts))
@@ -116,7 +116,7 @@ class WhatReachesNothingIsHarmless(Weighed):
                      f"{steps}- run: terraform validate\n- uses: acme/roll@v1",
                      f"{steps}- run: |\n    terraform init\n\n    bash ci/release",
                      f"{steps}- run: terraform init && terraform $A",
-                     f"{steps}- run: terraform plan -out=a",
+                     f"{steps}- run: terraform plan -out=a\n- uses: actions/cache@v4",
                      "- uses: acme/terraform-apply@v1 # after tfsec\n  env:\n    TF_VAR_stage: «a¦b»",
                      "- run: make tflint release TF_VAR_stage=«a¦b»",
                      '- run: docker run -e TF_VAR_stage=«a¦b» -v ~/.tflint.d:/a hashicorp/terraform "$@"'):

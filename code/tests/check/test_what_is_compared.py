@@ -7,7 +7,7 @@ from pathlib import Path
 from unittest import mock
 
 import main
-from native import Committed, block
+from native import ROOT_MODULE, Committed, block
 from tables import Specs
 
 VPC = block('variable "cidr"', 'default = "a"') + block("aws_vpc.v", "cidr_block = var.cidr")
@@ -166,7 +166,7 @@ class WhatIsLeftOut(Specs):
                 ->  : It needs aws_vpc.a's count, which is too large. The limit is 100,000
                 instances. aws_vpc.a: It may be destroyed. That depends on aws_vpc.a's count, which
                 is too large. The limit is 100,000 instances.""", lambda row: " ".join(self.left_out(
-            block('variable "x"') + block(*row.split("; "))).split()) or "nothing")
+            block('variable "x"') + block(*row.split("; ")) + ROOT_MODULE).split()) or "nothing")
 
     def test_a_module_that_has_a_provider_may_be_a_stack_too(self):
         self.says(self.left_out({"app/main.tf": block('module "m"', 'source = "../base"', 'cidr = "c"'),

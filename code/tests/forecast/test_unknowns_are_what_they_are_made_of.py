@@ -7,7 +7,7 @@ import random
 import re
 
 import random_expressions
-from native import block
+from native import ROOT_MODULE, block
 from tables import Checked, Specs
 
 import main
@@ -149,6 +149,11 @@ class WhatIsPlainlyUnchanged(Specs):
 
 class EveryDoubtHasAWayOut(Checked):
     TABLE = '{ test = "a", live = "«b¦c»" }'
+
+    def answer(self, texts, *words):
+        """Return the answer for root modules, as a reusable module gets no advice about its inputs."""
+        backends = {name.replace("main", "backend"): ROOT_MODULE for name in texts if name.endswith("main.tf")}
+        return super().answer({**texts, **({} if "terragrunt.hcl" in texts else backends)}, *words)
 
     def advised(self, texts, value=""):
         """Return the outcome of an edit in a repository that has followed the first advice."""
