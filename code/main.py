@@ -2647,9 +2647,9 @@ class Config:
             self.body_texts[id(block)] = block, str(block.body)
         return self.body_texts[id(block)][1]
 
-    def report(self, spot: Spot, summary: str, detail: str = "") -> None:
+    def report(self, spot: Spot, summary: str, detail: str = "", address: str = "") -> None:
         """Add an error."""
-        self.problems.append(Diagnostic(summary, detail, spot))
+        self.problems.append(Diagnostic(summary, detail, spot, address=address))
 
     def line_of(self, spot: Spot) -> str:
         """Return the file and line of a spot: main.tf:12, or "" if the file was not read."""
@@ -4058,6 +4058,10 @@ def input_symbol(value: Value) -> str:
     return collection_symbol(value) if isinstance(value, COLLECTIONS) else value_symbol(value)
 
 
+NEUTRAL_OPERANDS: dict[str, tuple[Value, ...]] = {
+    "&&": (True,), "||": (False,), "coalesce": (None,), "concat": ([],), "merge": ({},)}
+
+
 def deciding_parts(recipe: Recipe, path: Path) -> list[str] | None:
     """Return symbols of all that decides one part of a result, or None if all its inputs do."""
     operation, inputs = recipe
@@ -4087,6 +4091,11 @@ def deciding_parts(recipe: Recipe, path: Path) -> list[str] | None:
                              for value in inputs for steps in (path, (Within.SIZE,)))]
     if operation == "convert":
         return [part_symbol(inputs[0], path)]
+    # An operand that changes nothing decides nothing, as in x && true or coalesce(null, x).
+    if operation in NEUTRAL_OPERANDS and not path:
+        rest = [value for value in inputs if unmarked(value) not in NEUTRAL_OPERANDS[operation]]
+        if len(rest) == 1:
+            return [value_symbol(rest[0])]
     # 4. These look at no element.
     if operation in ("keys", "each.key", "loop.key") and not path:
         return [operation, part_symbol(inputs[0], (Within.KEYS,)), *map(value_symbol, inputs[1:])]
@@ -7293,7 +7302,7 @@ class Evaluator:
             raise self.faulty_template(text, "has a syntax error") from None
         for lacking in references_in(tree, frozenset(variables)):
             if lacking.root != "function":
-                raise self.faulty_template(text, f"uses {lacking.text}, but is not given that")
+                raise self.faulty_template(text, f'uses "{lacking.text}", but vars has no such key')
             if self.has_more_functions:
                 raise NotComputed
             raise self.faulty_template(text,
@@ -7408,6 +7417,7 @@ NOT_CHOSEN = "depends on the file that you choose, as with -var-file="
 NO_WORKSPACE = Origin("terraform.workspace",
                       "is known only if you select a workspace or set TF_WORKSPACE")
 WORKSPACE_REFERENCE = lazy_pattern(r"(terraform|tofu)\s*\.\s*workspace\b")
+ENVSUBST_NAME = lazy_pattern(r"\$\{([A-Z][A-Z0-9_]*)\}")  # a pipeline fills it in
 LOCK_FILE = ".terraform.lock.hcl"
 NO_FILE = os.devnull  # as a -var-file, this name chooses none of the files
 GENERATED = ".terragrunt-stack"  # where Terragrunt puts the units of a terragrunt.stack.hcl
@@ -7669,9 +7679,8 @@ class Inputs:
             values_by_text()[text] = known
         for key, value in known.items():
             fault = misformed_variable(key, body[key])
-            # A pipeline fills in a placeholder such as ${STAGE} with envsubst.
-            names = re.findall(r"\$\{(.*?)\}", str(body[key])) if value is UNKNOWN else []
-            if self.disk.is_revision and names and all(re.fullmatch("[A-Z][A-Z0-9_]*", each) for each in names):
+            rest, placeholders = ENVSUBST_NAME.subn("", str(body[key])) if value is UNKNOWN else ("", 0)
+            if placeholders and "${" not in rest and self.disk.is_revision:
                 origin = Origin(f"var.{key}", f"has a placeholder in {name}")
                 value = Unknown(None, origin, Recipe("input", (key, str(body[key]))))
             elif value is UNKNOWN and not fault:
@@ -9320,13 +9329,13 @@ class Loader:
         if self.disk.is_ignored(slashed.join(self.location(place), "main.tf")):
             advice = f"Git ignores {place}. Run the step that fills it, and then rerun minigraph."
             root.config.unfetched[spot] = Unfetched(advice)
-            module.config.report(spot, "Module not found", advice)
+            module.config.report(spot, "Module not found", advice, call.address)
             return
         if not empty:
-            module.config.report(spot, "Module not found", f"There is no directory {place}.")
+            module.config.report(spot, "Module not found", f"There is no directory {place}.", call.address)
             return
         module.config.report(spot, "Module not found", f"The directory {empty} is empty. If it is a"
-                             ' git submodule, run "git submodule update --init".')
+                             ' git submodule, run "git submodule update --init".', call.address)
         if self.disk.is_file(slashed.join(self.inputs.files.top, ".gitmodules")):
             root.config.unfetched[spot] = Unfetched('Fetch it with "git submodule update --init".',
                                                     is_submodule=True)
@@ -12081,8 +12090,12 @@ def refusals(found: Sequence[Outside]) -> list[Diagnostic]:
     for what, items in groups.items():
         names = list(dict.fromkeys(item.address for item in items))
         advice = OUTSIDE.get(what, "Remove this part to see a plan of the rest.")
+        summary = f"Not supported: {what} ({some(names, 3)})"
+        if what == "resource type":
+            kinds = dict.fromkeys(f'"{read_address(name).kind}"' for name in names)
+            summary = f"Unsupported resource type {some([*kinds], 3)}"
         problems.append(Diagnostic(
-            f"minigraph does not plan this: {what} ({some(names, 3)})",
+            summary,
             f"{advice} Nothing was changed. The commands validate, order, graph, why and review"
             " work on any configuration.", items[0].spot))
     return problems
@@ -12908,7 +12921,8 @@ def refuse_exposed_secret(output: Block, value: Value) -> None:
     if holds_secret(value) and not is_set(output, "sensitive"):
         raise ConfigError(Diagnostic(
             "Output refers to sensitive values",
-            "Set sensitive = true in the output to confirm that this is intended.", output.spot))
+            "Set sensitive = true in the output to confirm that this is intended.", output.spot,
+            address=output.address))
 
 
 def engine_root(config: Config, files: PlanFiles, cwd: str) -> EngineModule:
@@ -21186,6 +21200,10 @@ def old_and_new(way: WayBack, lead: Lead, is_secret: bool, sign: str = "") -> st
     was, becomes = shown_values(lead.was, lead.becomes)
     if sign:
         return "changes" if was == becomes else f"{was} {sign} {becomes}"
+    if isinstance(lead.becomes, Unknown) and lead.becomes.origin.reason == NOT_GIVEN:
+        return f"now depends on {lead.becomes.origin.name}, which is unset"
+    if was == becomes:  # what differs is unknown
+        return "another value"
     if unmarked(lead.was) is None or isinstance(lead.was, Unknown):
         return f"now {becomes}"
     return f"{was} is gone" if unmarked(lead.becomes) is None else f"{was} is now {becomes}"
@@ -22924,7 +22942,7 @@ class Assumption(Enum):
                     " another server.")
     DEFAULT_KEPT = ("a variable keeps its default",
                     "The change edits a row or a branch that no known environment chooses, or a pipeline"
-                    " file sets the variable with `TF_VAR_` or `-var`.")
+                    " file or the caller of a reusable module can set the variable.")
     SAME_PIPELINE = ("the pipeline stays as it is",
                      "A changed line sets a variable which a stack gets from outside, or passes"
                      " other tfvars files.")
@@ -28212,10 +28230,23 @@ def with_no_way_out(finding: Finding) -> Finding:
     return finding._replace(fix=finding.advice.but(f"This cannot be ignored. {finding.fix}".strip()))
 
 
+def why_not_accepting(comment: IgnoreComment, names: NamesByLimit) -> str:
+    """Return why a comment without a fingerprint does not accept a loss that has some names."""
+    for limit, words in comment.limits_and_reason[0].items():
+        if limit not in LIMITS:
+            return f'The ignore comment has an unknown filter "{limit}". Use {", ".join(LIMITS)}.'
+        if limit in names and not comment.is_for(names, [limit]):
+            own = next(filter(None, names[limit]), "none")
+            return f"The ignore comment has {limit}={','.join(words)}, but the {limit} here is {own}."
+    return "The ignore comment counts only in the change that adds or edits it, and needs a reason."
+
+
 def finding_from(item: Diagnostic, rule: str) -> Finding:
     """Return an error as a finding, because JSON and SARIF have to show it too."""
     place = item.place or Place(".", 0)
-    return Finding(rule, item.severity, item.address, "", Message(item.summary),
+    is_unnamed = rule == "invalid" and item.address not in item.summary
+    claim = f"{SUBJECT}: {item.summary}" if is_unnamed else item.summary
+    return Finding(rule, item.severity, item.address, "", Message(claim, subject=item.address),
                    item.advice or item.detail, place.file, place.line)
 
 
@@ -28399,8 +28430,8 @@ class StackFindings:
             if finding.file.endswith(".json") and finding.line and not stop.is_one_of_many:
                 what = f'"//": "{offer.text.removeprefix("# ")}" into the block'
             text += f"\n{IF_MEANT}, write {what}."
-            if not stop.remark and self.comments.covering(finding.file, finding.line):
-                text += "\nThe existing ignore comment does not cover this: it must be added by this change, and match it."
+            if not stop.remark and (near := self.comments.covering(finding.file, finding.line)):
+                text += f"\n{why_not_accepting(near[0], stop.names)}"
         pastes = [each for each in pastes if not each.accepts] + [offer] * bool(offer.file)
         return finding._replace(fix=advice.but(text, pastes=tuple(pastes), remark=stop.remark))
 
@@ -28517,7 +28548,7 @@ def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
     blocks = grouped(findings, operator.attrgetter("file", "line", "level", "address", "fix"))
     groups: dict[tuple[str, ...], list[Finding]] = {}
     for (file, _, level, address, fix), found in blocks.items():
-        lacks = [item.message if item.rule == "invalid" else f"{item.needs} {item.parts.rest}"
+        lacks = [item.parts.claim if item.rule == "invalid" else f"{item.needs} {item.parts.rest}"
                  for item in found]
         own = "" if found[0].rule in ("hidden-dependency", "invalid") else f"{address} {fix}"
         module = os.path.dirname(file)
@@ -28580,7 +28611,7 @@ def merged_reviews(results: Iterable[tuple[str, Reviewed]]) -> Reviewed:
 #   revisions:     git, git_answer, commit_of, base_of_merge, range_ends, GitDisk, WORK_TREE, INDEX,
 #                  Revisions
 #   loading:       Snapshot, Unit, load_stack, module_of_unit, is_unreadable, UNIT, directories_above,
-#                  syntax_errors, new_errors, SAMPLES, EXAMPLES, LIBRARY
+#                  syntax_errors, new_errors, SAMPLES, EXAMPLES, TEST_FOLDERS, LIBRARY
 #   fetching:      Downloads, release_text, AS_SERVED, NO_SUCH_RELEASE, package_and_folder, is_range,
 #                  is_same_package
 #   their order:   StackOrder, stacks_below, stack_order, problems_between, EXCLUDED, Need, Targets,
@@ -30319,11 +30350,13 @@ class BackendSettings(NamedTuple):
 
 
 STATE_ARGUMENTS = {word.partition(".")[0] for row in BACKENDS.values()  # these choose the state
-                   for word in [*row.naming, *row.server.replace("|", " ").split()]}
+                   for word in [*row.naming, *row.server.replace("|", " ").split(),
+                                *re.findall(r"workspace_\w+", row.in_workspace)]}
 OTHER_BACKEND_ARGUMENT = lazy_pattern(
     r"region|profile|acl|environment|snapshot|insecure"
     r"|\w*(crypt|lock|dynamodb|kms|role|credential|account|token|user|password|endpoint|retr)\w*"
     r"|(use|skip|force|client|access|secret|resource_group|subscription|tenant|workspace)_\w+")
+OF_ANOTHER_LANGUAGE = lazy_pattern(rf"{CONFIG_FILE}\Z|\.(py|rb|toml)\Z")  # these may parse all the same
 MAX_BACKEND_FILE = 20_000  # bytes
 
 
@@ -30331,17 +30364,16 @@ def backend_arguments_in(disk: Disk, path: str, variables: Collection[str] = ())
     """Return the arguments that choose a state, if a file is one for "init -backend-config".
 
     1. At least half of its arguments are those of a backend.
-    2. It is no tfvars file: one that chooses the state is none of the ``variables`` that it could
-       set, or its path says "backend".
+    2. A tfvars file is none if it only sets ``variables``, unless its path says "backend".
     """
     with suppress(OSError, ValueError):
-        data = b"" if re.search(rf"{CONFIG_FILE}\Z", path) else disk.read(path, MAX_BACKEND_FILE + 1)
+        data = b"" if OF_ANOTHER_LANGUAGE.search(path) else disk.read(path, MAX_BACKEND_FILE + 1)
         body = parsed_settings(data, path).body if len(data) <= MAX_BACKEND_FILE else {}
         found = {name: body[name] for name in body if name in STATE_ARGUMENTS}
         known = [name for name in body if name in found or OTHER_BACKEND_ARGUMENT.fullmatch(name)]
-        is_tfvars = all(name in variables for name in found)
         is_named = "backend" in "".join(path.split("/")[-2:])
-        if 2 * len(known) >= len(body) and (is_named or not is_tfvars):
+        sets_variables = ".tfvars" in path and not is_named and all(name in variables for name in found)
+        if 2 * len(known) >= len(body) and not sets_variables:
             return found
     return {}
 
@@ -30723,6 +30755,8 @@ class RepositorySettings:
 # The names of directories are a guess at what they hold. So an answer lists what they leave out.
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 EXAMPLES = lazy_pattern(r"(^|/)(examples?|tests)(/|$)")  # the same without the hidden ones
+TEST_FOLDERS = lazy_pattern(  # one of these may be a stack, but does not show how a module is used
+    r"(?i)(^|/)_?(examples?|samples?|demos?|(terra)?tests?|e2e|fixtures?|testdata)(/|$)")
 # A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
 # of a LIBRARY of modules, a provider block makes it a stack too.
 NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
@@ -32164,10 +32198,11 @@ class Binder:
     def backend_arguments(self, path: str) -> list[Body]:
         """Return what a file of backend settings says about the state, before and after."""
         sides = (self.old.disk, self.in_old(path)), (self.new.disk, path)
-        if not any(backend_arguments_in(*side) for side in sides):
+        is_event = path.endswith(".json") and TEST_FOLDERS.search(self.new.name(path))  # as S3 sends it
+        if is_event or not any(backend_arguments_in(*side) for side in sides):
             return [{}, {}]
-        variables = {name for stack in self.stacks_near(path)
-                     for name in self.declared(stack, self.in_old(stack))}
+        variables = {each for stack in self.stacks_near(path)
+                     for each in self.declared(stack, self.in_old(stack))}
         return [backend_arguments_in(*side, variables) for side in sides]
 
     @cached_for_one_command
@@ -32745,7 +32780,6 @@ def with_short_names(pairs: list[EnvironmentPair], stack: str) -> list[Environme
     return found
 
 
-
 def blocks_to_paste(side: Snapshot, stacks: Sequence[str],
                     environments: Sequence[Environment]) -> Advice:
     """Return the advice to declare some environments, whose files have full paths.
@@ -32755,10 +32789,11 @@ def blocks_to_paste(side: Snapshot, stacks: Sequence[str],
     def written(value: Value) -> str:
         return escaped_for_template(json.dumps(value))
 
-    def env_line(env: Iterable[tuple[str, str]]) -> str:
-        entries = (f"{key if key.isidentifier() else written(key)} = {written(value)}"
-                   for key, value in env)
-        return f"  env       = {{ {', '.join(entries)} }}"
+    def map_lines(**maps: Sequence[tuple[str, str]]) -> Iterator[str]:
+        for name in filter(maps.get, maps):
+            entries = (f"{key if key.isidentifier() else written(key)} = {written(value)}"
+                       for key, value in maps[name])
+            yield f"  {name:9} = {{ {', '.join(entries)} }}"
     settings = side.own_settings
     lines = []
     names: Counter[str] = Counter()
@@ -32776,7 +32811,7 @@ def blocks_to_paste(side: Snapshot, stacks: Sequence[str],
                   f"  stacks    = {written([*map(settings.name_of, stacks)])}",
                   *([f"  var_files = {written(files)}"] if files else []),
                   *([f"  workspace = {written(each.workspace)}"] if each.workspace else []),
-                  *([env_line(each.env)] if each.env else []), "}"]
+                  *map_lines(env=each.env, vars=each.vars), "}"]
     blanks = f'. Fill in each "{TO_FILL_IN}"' if TO_FILL_IN in "".join(lines) else ""
     task = "Keep each block that is real, and add any that is missing"
     pastes = [Paste(side.shown(settings.path), 0, "\n".join(lines))]
@@ -33432,7 +33467,21 @@ def stack_holders(side: Snapshot) -> Holders:
         for state, sides in found.items()}
 
 
-TEST_FOLDERS = lazy_pattern(r"(^|/)(examples?|tests?|fixtures?|testdata)(/|$)")
+@cached_for_one_command
+def is_example(side: Snapshot, place: str) -> bool:
+    """Return whether a directory only shows or tests how to call a module, and keeps no state."""
+    is_named_so = TEST_FOLDERS.search(side.name(place))
+    if not (is_named_so and side.has_files(place)) or backend_block(side.config_of(place)):
+        return False
+    unit = side.unit_in(place)
+    return not unit.setting("remote_state", "backend") if unit else any(side.config_in(place).of_kind("module"))
+
+
+@cached_for_one_command
+def modules_with_examples(side: Snapshot) -> set[str]:
+    """Return the directories that an example or a test calls."""
+    return {each.directory for place in side.layout.directories if is_example(side, place)
+            for each in side.modules_in(side.config_in(place))[1:]}
 
 
 @cached_for_one_command
@@ -33440,11 +33489,11 @@ def is_applied(binder: Binder, side: Snapshot, place: str) -> bool:
     """Return whether something shows that a directory is applied as a root module."""
     config = side.config_in(place)
     has_state = backend_block(config) or side.disk.exists(slashed.join(place, "terraform.tfstate"))
-    if has_state or side.unit_in(place) or side.is_declared(place, literally=place not in side.stacks):
+    if has_state or side.unit_in(place) or side.own_settings.blocks_for(place, place not in side.stacks):
         return True
-    # Modules had providers of their own before Terraform 0.13, and an alias only names the caller's.
-    has_provider = any(each.body.keys() != {"alias"} for each in config.of_kind("provider"))
-    if has_provider and not LIBRARY.search(side.whole.name(place)):
+    # Before Terraform 0.13, modules had provider blocks too.
+    has_provider = any("alias" not in each.body for each in config.of_kind("provider"))
+    if has_provider and not (LIBRARY.search(side.whole.name(place)) or place in modules_with_examples(side)):
         return True
     files = [slashed.relpath(each, place) for each in side.layout.variable_files.get(place, ())]
     if place in side.stacks:
@@ -33460,13 +33509,6 @@ def modules_in_use(binder: Binder, side: Snapshot) -> set[str]:
     return {each.directory for place in {*side.layout.directories, *side.layout.stacks}
             if not is_example(side, place) and is_applied(binder, side, place)
             for each in side.modules_in(side.config_of(place))}
-
-
-def is_example(side: Snapshot, place: str) -> bool:
-    """Return whether a directory only shows or tests how to call a module."""
-    config = side.config_in(place)
-    has_state = side.unit_in(place) or backend_block(config)
-    return bool(TEST_FOLDERS.search(side.name(place)) and any(config.of_kind("module")) and not has_state)
 
 
 def is_reusable_module(binder: Binder, side: Snapshot, place: str) -> bool:
@@ -33620,7 +33662,8 @@ class StackPairing:
         new = self.new
         return not is_example(new, place) and any(
             self.is_edited(each.directory) or each.directory in self.revisions.nearby
-            for each in new.modules_in(new.config_in(place))) and is_reusable_module(self.binder, new, place)
+            for each in new.modules_in(new.config_in(place))) and (
+                is_reusable_module(self.binder, self.old, self.in_place(place)))
 
     def possible(self) -> Iterator[StackPair]:
         """Yield the directories that are no stacks, but may be applied or called all the same."""
@@ -35370,12 +35413,14 @@ def to_declare(stack: str, every: Sequence[EnvironmentPair],
             given = {name: next(iter(own)) if is_only and len(own) == 1 else TO_FILL_IN
                      for name, own in values.items()} | ({main: choice} if is_split else {})
             workspace = given.pop("", "")
+            options = [(name.removeprefix("var."), given.pop(name))
+                       for name in sorted(given) if name.startswith("var.")]
             env = {**given, **{name: text if is_fit_to_show(name, text) else TO_FILL_IN
                                for name, text in environment.env}}
             if environment.block:  # what it has already is not repeated, as that may be a secret
                 env = {name: env[name] for name in env.keys() - dict(environment.env).keys()}
             found.append(environment._replace(workspace=environment.workspace or workspace,
-                                              env=tuple(sorted(env.items())), vars=()))
+                                              env=tuple(sorted(env.items())), vars=tuple(options)))
     return tuple(dict.fromkeys(found))
 
 
@@ -35746,8 +35791,6 @@ def import_blocks(tree: Snapshot) -> list[tuple[str, Block]]:
             for block in tree.config_in(place).others if block.kind == "import"]
 
 
-
-
 def is_known_to_hold_data(kind: str) -> bool:
     """Return whether our own table says that a type holds data. A new row for it counts only later."""
     return bool(line_in_table(kind) or line_of_aws_twin(kind)) and "data" in type_row(kind)
@@ -35814,26 +35857,31 @@ PIPELINE_FILES = lazy_pattern(
     r"(?i)/\.(github|circleci|buildkite|gitea|forgejo|gitlab|woodpecker|azuredevops)/|/\.?env(rc|\.[^/]*)?\Z"
     r"|\.(sh|bash|ps1|env|mk)\Z|/\.(drone|travis|woodpecker)\.ya?ml\Z|mise\.toml\Z|/\.?(ci|pipelines)/.*\.ya?ml\Z"
     r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z")
-NEVER_RUN = lazy_pattern(r"\.(txt|mdx|html?|svg|log|patch|diff|hcl|tfstate|backup)\Z")
-MAY_PASS_VARIABLE = r"TF_VAR_|[^a-z]-var([^a-z]|$)|\.tfvars|dflook/"  # for git grep too
+NEVER_RUN = lazy_pattern(
+    r"\.(txt|mdx|html?|svg|log|patch|diff|hcl|tfstate|backup)\Z|_test\.\w+\Z|/test_[^/]*\Z|/\.pre-commit")
+MAY_PASS_VARIABLE = r"TF_VAR_|[^a-z]-var([^a-z]|$)|\.tfvars|dflook/|-backend-config"  # for git grep too
 HANDED_VARIABLE = lazy_pattern(r"\bTF_VAR_([\w-]+)|(?<!\w)-var[= ]+[\"'\\]*([\w-]+)=")
-SHELL_WORD = r"(?:\$\{\{.*?\}\}|[^\s\"'])"  # one piece of it
-ANY_VARIABLE, VAR_FILE, WORKSPACE_NAME = "TF_VAR_*", "-var-file", "TF_WORKSPACE"
-CHOSEN_BY_OPTION = {
-    VAR_FILE: lazy_pattern(rf"-var-file[= ]+[\"']?({SHELL_WORD}+)"),
-    WORKSPACE_NAME: lazy_pattern(rf"workspace (?:select|new) +(?:-\S+ +)*[\"']?({SHELL_WORD}+)")}
-COMPUTED_NAME = lazy_pattern(r"TF_VAR_(?![\w*@<])|TF_VAR_\w*_[${]|(?<!\w)-var[= ]+[\"'\\]*[${%]")
+SHELL_WORD = r"[\"']?((?:\$\{\{[^}]*\}\}|[^\s\"'])+)"
+ANY_VARIABLE, CHOSEN_FILE, WORKSPACE_NAME = "TF_VAR_*", "-var-file", "TF_WORKSPACE"
+CHOICES_IN_COMMAND = {
+    CHOSEN_FILE: lazy_pattern(rf"(?:-var-file[= ]+|-backend-config[= ]+|\b(?:cp|ln -sf?) (?=.*\.tfvars)){SHELL_WORD}"),
+    WORKSPACE_NAME: lazy_pattern(rf"workspace (?:select|new) +(?:-\S+ +)*{SHELL_WORD}")}
+COMPUTED_NAME = lazy_pattern(r"TF_VAR_(\w*_)?[${%]|TF_VAR_[\"']? *([+.,]|\\\()|(s/\^/|prefix\W+)TF_VAR_"
+                             r"|(?<![\w-])-var[= ]+[\"'\\]*[${%]")
 WRITTEN_TFVARS = lazy_pattern(
-    rf"((?<![-=])>|\btee( -a)? | --?o(ut(put)?)?[= ]|\bcp .*://\S+ ) *[\"']?{SHELL_WORD}*\.tfvars\b"
-    r"|\.tfvars(\.json)?[\"'], *[\"'][wa]|write_?[fF]ile.*\.tfvars")
-ONLY_PRINTING = lazy_pattern(r"(?!.*[>|;&`])(- )?(run: )?@?(echo|printf|\$\((info|error|warning))\b")
+    r"((?<![-=\w])>|\btee( -a)? |Out-File | --?o(ut(put)?)?[= ]|\bcp \S+://\S+ ) *\S{0,200}\.tfvars(\.json)?(?![\w.])"
+    r"|\.tfvars(\.json)?[\"'], *[\"'][wa]|write_?[fF]ile.{0,200}\.tfvars")
+ONLY_PRINTING = lazy_pattern(
+    r"(?!.*(>(?!&2|>* *\W*GITHUB_STEP_SUMMARY)|[|`]))(- )?(run: )?@?(echo|printf|\$\((info|error|warning))\b")
 VALUE_FOLLOWS = lazy_pattern(r"(?i)(:|: *[|>]-?|name: *\W?TF_VAR_\w+\W?)\Z")  # as YAML allows
-ASSIGNED_NAME = lazy_pattern(r"(?<![\w$.-])([A-Za-z_][\w-]*)[\"'\]]*\s*[:?+]?[:=](?!=)")
-NEXT_OPTION = lazy_pattern(
-    r"\s(?=-(?:var|no-color|input|auto-approve|lock|out|parallelism|detailed|compact)\b)")
-USED_NAME = lazy_pattern(  # an input or a key of a matrix belongs to its file, unlike the others
-    r"\b(?:inputs|matrix(?:\.[\w-]+)?|parameters)\.([\w-]+)"
-    r"|(?:\b(?:env|outputs|variables)\.|\$env:|\$[({]?|\{\{ *\.|\benviron(?:\.get)?\W+)(\w+)")
+ASSIGNED_NAME = lazy_pattern(r"(?:(?<![\w$.-])|\A\$)([A-Za-z_][\w-]*)[\"'\]]*\s*[:?+]?[:=](?!=)")
+NEXT_OPTION = lazy_pattern(r"\s(?=-(?:var|no-color|input|auto-approve|lock|out|parallelism|detailed"
+                           r"|compact|refresh|target|json)\b|\| *tee\b|\d?>)")
+HOLDING_NAMES = {"with", "matrix", "variables", "vars", "env", "inputs", "outputs", "parameters", "workflows"}
+# How a shell, make, just, Python and the CI systems put the value of a name into a text.
+USED_NAME = lazy_pattern(r"(?:\{|\$\(|\[\[|<<|[(|&] )\s*(?:(\w*)[.\[]'?)*([\w-]+)"
+                         r"|(?:\$env:|[$%]|\benviron(?:\.get)?\W+|= (?=[A-Z_]+\Z))(\w+)")
+REMOTE_PIPELINE = lazy_pattern(r"/workflows/\S+@|\b(project|remote|component): ")
 RUNS_TERRAFORM = lazy_pattern(  # or may, through a job that another repository has
     r"(?i)terraform|tofu|terragrunt|terramate|atlantis|\btf(\b|_)|-var\b|/workflows/\S+@|\binclude:"
     r"|\btemplate:")
@@ -35849,11 +35897,12 @@ ONLY_READING = lazy_pattern(  # a command that reads a configuration, and starts
 SCANNING_ACTION = rf"""["']?[\w-]+/(action-)?({SCANNERS})(-github)?(-action)?@"""
 # A workflow that has only these besides neither applies, nor starts something that could.
 PREPARING_COMMAND = lazy_pattern(
-    r"(?!.*(`|\$\())((cd|echo|export|set|ls|cat|tee|grep|jq|head|tail|exit|true)\b|#|\d\Z|(terraform"
-    r"|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
+    r"(?!.*(`|\$\())((if|then|else|!) )*((cd|echo|export|set|ls|cat|tee|grep|jq|head|tail|exit|true)\b"
+    r"|[#\[]|(\d|then|else|fi)\Z|(terraform|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
 PREPARING_ACTION = lazy_pattern(
     rf"""{SCANNING_ACTION}|["']?(actions/(checkout|cache|github-script|upload-artifact)"""
-    r"|[\w-]+/(setup-[\w-]+|[\w-]*comment[\w-]*|login|auth|configure-aws-credentials))@")
+    r"|[\w-]+/(setup-[\w-]+|[\w-]*(comment|slack)[\w-]*|login|auth|configure-aws-credentials)"
+    r"|dflook/\w+-(plan|validate|fmt-check))@")
 
 
 def with_plain_options(text: str) -> str:
@@ -35865,7 +35914,7 @@ def with_plain_options(text: str) -> str:
     """
     def as_options(found: re.Match[str]) -> str:
         return re.sub(r"""(?m)(^[ \t]*|(?:echo|printf) +["']?)([A-Za-z_][\w-]*) *= *""", r"\1-var \2=", found[0])
-    text = re.sub(r"""-var["']?(?:,| *\\?\r?\n)[\s"'-]*(?=[\w-]+=)""", "-var ", text)
+    text = re.sub(r"""-var["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*(?=[\w-]+=)""", "-var ", text)
     if ".tfvars" in text:
         text = re.sub(r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options, text)
         text = re.sub(r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options, text)
@@ -35976,9 +36025,9 @@ def commands_of_workflow(text: str) -> Iterator[str]:
 def only_checks(path: str, text: str) -> bool:
     """Return whether a file is a workflow in which each step only prepares, reads or plans."""
     commands = [*commands_of_workflow(text.replace("\r", ""))]
-    keeps_plan = re.search(r"-out\b", text) and re.search("upload-artifact|actions/cache", text)
-    hands_on = keeps_plan or re.search(r"\b(outputs|workflow_call):", text)
-    return "/.github/workflows/" in path and bool(commands) and not hands_on and all(
+    keeps_plan = re.search(r"-out\b", text) and re.search("upload-artifact|/cache|self-hosted|-out[= ]/", text)
+    hands_on = keeps_plan or re.search(r"\b(outputs|workflow_call):|dispatch\w*\(|\bexec\b", text)
+    return "/.github/workflows/" in path and bool(commands or "dflook/" in text) and not hands_on and all(
         ONLY_READING.match(each) or PREPARING_COMMAND.match(each) for each in commands) and all(
         map(PREPARING_ACTION.match, re.findall(r"\buses: *(.*)", text)))
 
@@ -36115,40 +36164,46 @@ def variables_in_line(line: str, following: str) -> Iterator[PipelineLine]:
     """Yield what a line hands to Terraform itself."""
     whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
     for name in sorted({name for name, _ in HANDED_VARIABLE.findall(line)} - {""}):
-        # That a line reads it shows that something sets it, but says nothing about its value.
-        uses = re.findall(rf"(\$[({{]?|env\.)?TF_VAR_{name}\b(:?[-=])?", line)
-        only_reads = all(start and not default for start, default in uses)
-        yield PipelineLine(f"TF_VAR_{name}", "" if only_reads else whole)
+        # A line that reads or mentions it shows that something sets it, but not to what.
+        is_set_here = re.search(rf"(?<![$({{.])TF_VAR_{name}\b\W{{0,3}}[:=,]|\{{TF_VAR_{name}:?[-=]", line)
+        yield PipelineLine(f"TF_VAR_{name}", whole if is_set_here or whole != line else "")
     for option in dict.fromkeys(each.rstrip(" \\") for each in NEXT_OPTION.split(line)):
         yield from (PipelineLine(f"TF_VAR_{name}", option, is_option=True)
                     for name in sorted({name for _, name in HANDED_VARIABLE.findall(option)} - {""}))
-    for name, pattern in CHOSEN_BY_OPTION.items():
+    for name, pattern in CHOICES_IN_COMMAND.items():
         if words := pattern.findall(line):
             yield PipelineLine(name, " ".join(words))
     # ``with_plain_options`` has spelled out the names that it sees in what a command writes.
     has_names = "-var " in (following if "<<" in line else line)
-    if ".tfvars" in line and not has_names and WRITTEN_TFVARS.search(line):
+    if ".tfvars" in line and not has_names and WRITTEN_TFVARS.search(re.sub(r"\{\{[^}]*\}\}", "", line)):
         yield PipelineLine(ANY_VARIABLE, line, is_option=True)
-    elif COMPUTED_NAME.search(line) and not (ONLY_PRINTING.match(line) or "grep " in line):
+    elif COMPUTED_NAME.search(line) and not ONLY_PRINTING.match(line):
         yield PipelineLine(ANY_VARIABLE, line, is_option="-var" in line)
 
 
 def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
     """Yield the other names that a line sets. In YAML, ``keys`` are those that it stands under."""
-    names = {*ASSIGNED_NAME.findall(line)}
+    if ONLY_PRINTING.match(line) or VALUE_FOLLOWS.search(line):
+        return
+    passed_on = r"\b(\w+)=\"?\$[({]?\1[)}]?\"?(?!\S)"  # as in STAGE=$STAGE
+    names = {*ASSIGNED_NAME.findall(re.sub(passed_on, "", HANDED_VARIABLE.sub("", line)))}
     # 1. A default, a value and an item of a list belong to the key above them.
     if keys and (names & {"default", "value"} or not names and line.startswith("- ")):
         names = {keys[-1]}
-    # 2. Each step has a "name", and a text that is printed sets nothing.
-    if "with" not in keys and "matrix" not in keys and "name:" in line:
-        names.discard("name")
-    if ONLY_PRINTING.match(line) or VALUE_FOLLOWS.search(line):
-        return
-    for name in sorted(name for name in names if not name.startswith("TF_VAR_")):
-        # 3. Each value in a matrix stands alone.
-        values = re.split(r"[\[\],]", line.partition(":")[2] or line) if "matrix" in keys else [line]
-        yield from (PipelineLine(name, value.strip(" -"), is_in_matrix="matrix" in keys)
-                    for value in values if value.strip())
+    # 2. Elsewhere in YAML, a key such as "stage" is a word of the CI system.
+    if keys and HOLDING_NAMES.isdisjoint(keys):
+        names = {name for name in names if name.isupper() or f"{name}=" in line}
+    # 3. Azure Pipelines hands its variables to a script in upper case.
+    if "variables" in keys:
+        names |= {name.upper() for name in names}
+    # 4. Each value in a matrix stands alone.
+    is_in_matrix = "matrix" in keys
+    values = re.split(r"[\[\],]", line.partition(":")[2] or line) if is_in_matrix else [line]
+    for name, value in product(sorted(names), filter(str.strip, values)):
+        yield PipelineLine(name, value.strip(" -"), is_in_matrix=is_in_matrix)
+
+
+MOST_LINES_OF_VALUE = 50  # in YAML
 
 
 def lines_in_file(side: Snapshot, path: str, text: str) -> Iterator[PipelineLine]:
@@ -36162,20 +36217,25 @@ def lines_in_file(side: Snapshot, path: str, text: str) -> Iterator[PipelineLine
 
     def stacks_in(directories: Iterable[str]) -> frozenset[str]:
         places = frozenset(path_in(side.root, each) for each in directories)
-        return places if places <= stacks.keys() else frozenset()
+        are_known = all(each in stacks or is_example(side.whole, each) for each in places)
+        return places if are_known else frozenset()
 
     @cache  # all lines of a script have the same reach
     def stacks_of_block(reach: range) -> frozenset[str]:
         if is_local:
             return stacks_in(each for each in stacks if home != side.root and is_inside(each, home))
         return stacks_in(directories_of_block(lines[reach.start:reach.stop]))
+
+    def is_deeper(line: str, other: str) -> bool:
+        return len(other) - len(other.lstrip()) > len(line) - len(line.lstrip(" -"))
     keys: list[tuple[int, str]] = []  # each with its depth
     for at, (depth, line) in enumerate(with_depths(lines, is_hcl=False)):
         line = line.strip()
-        if line not in applying or line.startswith(("#", "//")):
+        if line not in applying or line.startswith(("#", "//")) or "packer " in line:
             continue
         keys = [each for each in keys if each[0] < depth]
-        following = "".join(lines[at + 1:at + 2]).strip()
+        below = takewhile(partial(is_deeper, lines[at]), lines[at + 2:at + MOST_LINES_OF_VALUE])
+        following = " ".join(map(str.strip, [*lines[at + 1:at + 2], *below]))
         for each in variables_in_line(line, following):
             own = [] if is_local else directories_of_line(line)
             yield each._replace(stacks=stacks_in(own) if own else stacks_of_block(reaches[at]))
@@ -36199,26 +36259,34 @@ def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[Pipeline
     return grouped(found, lambda each: each.name)
 
 
-def pipeline_lines(side: Snapshot, stack: str, name: str) -> list[PipelineLine]:
+@cached_for_one_command
+def pipeline_lines(side: Snapshot, stack: str, name: str) -> tuple[PipelineLine, ...]:
     """Return the lines that may set a name such as TF_VAR_stage for one stack."""
     lines = lines_by_name(side, not name.startswith("TF_VAR_")).get(name, ())
-    return [each for each in lines if stack in each.stacks or not each.stacks]
+    return tuple(each for each in lines if stack in each.stacks or not each.stacks)
 
 
-@cached_for_one_command
-def with_feeding_lines(side: Snapshot, *lines: PipelineLine) -> list[PipelineLine]:
+def may_feed(side: Snapshot, file: str, user: str, context: str) -> bool:
+    """Return whether a name that one file sets can reach another, which uses it as CONTEXT.NAME."""
+    # 1. An input or a key of a matrix is set only by its own file, or by one that calls it.
+    if context in ("inputs", "matrix", "parameters") and file != user:
+        called_as = re.sub(r"/action\.ya?ml\Z", "", user.lower()).rpartition("/")[2]
+        return called_as in pipeline_texts(side)[file]
+    # 2. A workflow hands its environment to no other.
+    return file == user or context == "outputs" or not all("/.github/workflows/" in each for each in (file, user))
+
+
+def with_feeding_lines(side: Snapshot, lines: Sequence[PipelineLine]) -> list[PipelineLine]:
     """Return some lines, and those that set a name which they use, at any depth."""
     found = [*lines]
     asked = set()
     for line in found:  # the list grows in the loop
-        for own, shared in USED_NAME.findall(line.text):
-            home = line.file if own else ""
-            if (own or shared, home) in asked:
-                continue
-            asked.add((own or shared, home))
-            called_as = re.sub(r"/action\.ya?ml\Z", "", home.lower()).rpartition("/")[2]
-            found += [each for each in lines_by_name(side, True).get(own or shared, ())
-                      if each.file == home or called_as in pipeline_texts(side)[each.file]]
+        for context, in_braces, bare in USED_NAME.findall(line.text):
+            name = in_braces or bare
+            if context not in ("secrets", "vars", "github") and (name, context, line.file) not in asked:
+                asked.add((name, context, line.file))
+                found += [each for each in lines_by_name(side, True).get(name, ())
+                          if may_feed(side, each.file, line.file, context)]
     return [*dict.fromkeys(found[len(lines):]), *lines]
 
 
@@ -36231,7 +36299,7 @@ def is_set_by_tfvars(wanted: WantedInput, stack: ComparedStack) -> bool:
 
 def with_pipeline_values(wanted: WantedInput, stack: ComparedStack) -> WantedInput:
     """Add what the pipeline gives an input to the values that we propose, so that none is forgotten."""
-    name = wanted.name.removeprefix("TF_VAR_")
+    name = wanted.name.removeprefix("TF_VAR_").removeprefix("var.")
     lines = pipeline_lines(stack.snapshot, stack.pair.stack, f"TF_VAR_{name}")
     literal = rf"""(?:TF_VAR_|-var\W+){re.escape(name)}["']?\s*[:=]\s*["']?([\w.-]+)["']?(?:\s|\Z)"""
     given = [value for each in lines for value in re.findall(literal, each.text) or [TO_FILL_IN]]
@@ -36243,9 +36311,11 @@ def inputs_to_declare(stack: ComparedStack) -> Iterator[WantedInput]:
     for block in stack.new.of_kind("variable"):
         name = f"TF_VAR_{block.name}"
         is_secret = is_set(block, "sensitive") or SECRET_NAME.search(block.name)
-        if pipeline_lines(stack.snapshot, stack.pair.stack, name) and not (
-                is_secret or is_set_by_tfvars(WantedInput(name), stack)):
+        lines = [] if is_secret else pipeline_lines(stack.snapshot, stack.pair.stack, name)
+        if lines and not is_set_by_tfvars(WantedInput(name), stack):
             yield WantedInput(name)
+        elif any(each.is_option for each in lines):  # only -var wins over that file
+            yield WantedInput(f"var.{block.name}")
 
 
 # --- who can set a variable ---------------------------------------------------------------
@@ -36266,14 +36336,16 @@ class Setter(NamedTuple):
         return Unknown(None, Origin(f"var.{name}", "the pipeline sets"), recipe)
 
 
-def is_outranked(given: Given | None, lines: Sequence[PipelineLine], environment: Environment) -> bool:
-    """Return whether a variable keeps the value that a run gives it, although some lines set it."""
-    if not given or not given.source:
-        return False
-    is_chosen = given.source in ("-var", OWN_SETTINGS) or given.source.startswith("TF_VAR_")
-    is_declared = environment.block and given.source in environment.var_files
-    is_from_tfvars = given.file and not given.source.endswith((".hcl", ".hcl.json"))
-    return bool(is_chosen or is_declared or is_from_tfvars and not any(each.is_option for each in lines))
+def is_chosen_for_check(given: Given, environment: Environment) -> bool:
+    """Return whether a value comes from the command line, the shell or a declared environment."""
+    is_declared = bool(environment.block) and given.source in environment.var_files
+    return is_declared or given.source in ("-var", OWN_SETTINGS) or given.source.startswith("TF_VAR_")
+
+
+def is_outranked(given: Given | None, lines: Sequence[PipelineLine]) -> bool:
+    """Return whether a tfvars file gives a variable its value, although some lines set it."""
+    is_from_tfvars = given and given.file and not given.source.endswith((".hcl", ".hcl.json"))
+    return bool(is_from_tfvars) and not any(each.is_option for each in lines)
 
 
 def is_off(variable: Block) -> bool:
@@ -36284,18 +36356,21 @@ def is_off(variable: Block) -> bool:
 def setter_of(binder: Binder, side: RunSide, config: Config, variable: Block) -> Setter | None:
     """Return who can set a variable of one side of a run. The first of these that fits holds.
 
-    1. A pipeline file sets it, or sets variables without naming them, and nothing outranks that.
-    2. The directory is a reusable module, and whoever runs the check does not set it.
-    3. It is off by default, in a stack that is seen to get values from outside the repository.
+    1. A declared environment sets it, or whoever runs the check. Then nobody else does.
+    2. A pipeline file sets it, or sets variables without naming them, and no tfvars file outranks that.
+    3. The directory is a reusable module.
+    4. It is off by default, in a stack that is seen to get values from outside the repository.
     """
     tree, stack, environment = side
     given = config.inputs.variables.get(variable.name)
+    if given and is_chosen_for_check(given, environment):
+        return None
     for name in (f"TF_VAR_{variable.name}", ANY_VARIABLE):
         lines = pipeline_lines(tree, stack, name)
-        if lines and not is_outranked(given, lines, environment):
+        if lines and not is_outranked(given, lines):
             return Setter(TrialKind.PIPELINE, lines)
     if is_reusable_module(binder, tree, stack):
-        return None if given and not given.file else Setter(TrialKind.CALLER)
+        return Setter(TrialKind.CALLER)
     keeps_default = "default" in variable.body and not (given or config.inputs.others)
     if keeps_default and is_off(variable) and gets_values_from_outside(config):
         return Setter(TrialKind.SWITCHES)
@@ -36308,6 +36383,9 @@ def setters_in(binder: Binder, run: Run, forecast: Forecast) -> list[dict[str, S
 
     A variable that the change adds is set only where a pipeline file has its name.
     """
+    def is_listed(name: str, line: PipelineLine) -> bool:
+        words = re.findall(r"\w+", pipeline_texts(binder.new).get(line.file, ""))
+        return bool(COMPUTED_NAME.search(line.text)) and name.lower() in words
     assert run.old and run.new
     found: list[dict[str, Setter]] = [{}, {}]
     for root, setters in zip((forecast.old, forecast.new), found):
@@ -36315,8 +36393,7 @@ def setters_in(binder: Binder, run: Run, forecast: Forecast) -> list[dict[str, S
             is_added = block.address not in forecast.old.config.blocks
             setter = setter_of(binder, run.new if is_added else run.old, root.config, block)
             if setter and (not is_added or any(
-                    block.name.lower() in pipeline_texts(run.new.tree).get(each.file, "")
-                    for each in setter.lines)):
+                    each.name != ANY_VARIABLE or is_listed(block.name, each) for each in setter.lines)):
                 setters[block.name] = setter
     return found
 
@@ -36334,14 +36411,15 @@ class PipelineEdit(NamedTuple):
     now: tuple[str, ...]
 
 
-def edits_of_lines(revisions: Revisions, lines: Sequence[list[PipelineLine]]) -> Iterator[PipelineEdit]:
-    """Yield what differs between some old and some new lines, with those that feed them.
+@cached_for_one_command  # most stacks have the same lines
+def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list[PipelineEdit]:
+    """Return what differs between some old and some new lines, with those that feed them.
 
     1. A line that moves to another file or is repeated changes nothing, also in a new file.
-    2. A value that a matrix only gains or only loses is another run.
+    2. A value that a matrix gains is another run.
     """
-    def by_file_and_name(side: Snapshot, own: list[PipelineLine]) -> dict[Any, list[PipelineLine]]:
-        return grouped(with_feeding_lines(side, *(each for each in own if each.text)),
+    def by_file_and_name(side: Snapshot, own: Sequence[PipelineLine]) -> dict[Any, list[PipelineLine]]:
+        return grouped(with_feeding_lines(side, [each for each in own if each.text]),
                        lambda each: (revisions.in_new(side, each.file), each.name))
     sides = [*map(by_file_and_name, (revisions.old, revisions.new), lines)]
     old, new = ({key: tuple(re.sub("[\"']", "", each.text) for each in same)
@@ -36349,44 +36427,56 @@ def edits_of_lines(revisions: Revisions, lines: Sequence[list[PipelineLine]]) ->
     gone, came = ({texts for key, texts in own.items() if key not in other}
                   for own, other in ((old, new), (new, old)))
     known = set().union(*old.values())
-    for key in sorted(key for key in {*old, *new} if key[0] in revisions.changed):
-        then, now = old.get(key, ()), new.get(key, ())
+    found = []
+    for file, name in sorted(key for key in {*old, *new} if key[0] in revisions.changed):
+        then, now = old.get((file, name), ()), new.get((file, name), ())
         is_moved = now in gone if not then else not now and then in came
-        is_in_new_file = not revisions.old.disk.exists(revisions.in_old(key[0]))
-        is_repeated = {*then} == {*now} and len(then) < len(now) or is_in_new_file and known >= {*now}
-        is_other_run = all(each.is_in_matrix for side in sides for each in side.get(key, ())) and (
-            then and now and ({*then} <= {*now} or {*then} >= {*now}))
+        is_in_new_file = not revisions.old.disk.exists(revisions.in_old(file))
+        is_known_value = is_in_new_file and (known >= {*now} or name == ANY_VARIABLE)
+        is_repeated = {*then} == {*now} and len(then) < len(now) or is_known_value
+        is_in_matrix = all(each.is_in_matrix for side in sides for each in side.get((file, name), ()))
+        is_other_run = is_in_matrix and then and not Counter(then) - Counter(now)
         if then != now and not (is_moved or is_repeated or is_other_run):
-            yield PipelineEdit(key[0], key[1], then, now)
+            found.append(PipelineEdit(file, name, then, now))
+    return found
 
 
-def lines_of_inputs(listing: RunListing, stack: str) -> Iterator[tuple[str, list[list[PipelineLine]]]]:
-    """Yield each input that a stack takes from a pipeline, with its old and its new lines."""
-    old, new = listing.revisions.old, listing.revisions.new
-    former = listing.revisions.in_old(stack)
+def edited_inputs(revisions: Revisions, stack: str) -> Iterator[tuple[str, PipelineEdit]]:
+    """Yield each input of a stack with each edit of a pipeline that may give it another value."""
+    old, new = revisions.old, revisions.new
+    former = revisions.in_old(stack)
 
-    def lines(name: str) -> list[list[PipelineLine]]:
-        return [pipeline_lines(old, former, name), pipeline_lines(new, stack, name)]
+    @cache
+    def edits(name: str) -> list[PipelineEdit]:
+        return edits_of_lines(revisions, pipeline_lines(old, former, name), pipeline_lines(new, stack, name))
+
+    def lines(*names: str) -> list[PipelineLine]:
+        return [line for name in names for side in ((old, former), (new, stack))
+                for line in pipeline_lines(*side, name)]
     unit = new.unit_in(stack)
-    names = [each.name for each in new.config_of(stack).of_kind("variable")
-             if each.address in old.config_of(former).blocks]
+    variables = [each.name for each in new.config_of(stack).of_kind("variable")
+                 if each.address in old.config_of(former).blocks]
     if unit and not unit.module:  # it may have any variable
-        names = [name.removeprefix("TF_VAR_") for name in lines_by_name(old, False)
-                 if name.startswith("TF_VAR_")]
-    unnamed = lines(ANY_VARIABLE)
-    for name in names:
-        # Where names are computed, that of a variable probably comes from one like it.
-        alike = [lines(name), lines(name.upper())] if any(unnamed) else []
-        found = [[line for each in side for line in each]
-                 for side in zip(lines(f"TF_VAR_{name}"), unnamed, *alike)]
-        given = new.given_inputs(stack).variables.get(name) if any(found) else None
-        if not (given and given.file and is_outranked(given, found[0] + found[1], NO_ENVIRONMENT)):
-            yield f"var.{name}", found
+        variables = [name.removeprefix("TF_VAR_") for name in lines_by_name(old, False)
+                     if name.startswith("TF_VAR_")]
+    given = cache(lambda: new.given_inputs(stack).variables)
+    sets_any = bool(lines(ANY_VARIABLE))
+    tfvars = [read_settings(new.disk, path).body for path in new.layout.variable_files.get(stack, ())]
+    for name in variables:
+        names = [f"TF_VAR_{name}", ANY_VARIABLE]
+        found = [edit for each in names for edit in edits(each)]
+        # Where we cannot see what feeds a variable, a name like its own probably does.
+        found += [edit for each in {name: 0, name.upper(): 0} for edit in edits(each) if sets_any
+                  or REMOTE_PIPELINE.search(pipeline_texts(new).get(edit.file, ""))]
+        for placeholder in ENVSUBST_NAME.findall(str([each.get(name) for each in tfvars])):
+            yield from ((f"var.{name}", edit) for edit in edits(placeholder))
+        if found and not is_outranked(given().get(name), lines(*names)):
+            yield from ((f"var.{name}", edit) for edit in found)
     for file in unit.every_file if unit else ():
         for name in re.findall(r'get_env\(\s*"(\w+)"', file.settings.text):
-            yield f"${name}", lines(name)
+            yield from ((f"${name}", edit) for edit in edits(name))
     if new.refers_to_workspace(stack):
-        yield NO_WORKSPACE.name, lines(WORKSPACE_NAME)
+        yield from ((NO_WORKSPACE.name, edit) for edit in edits(WORKSPACE_NAME))
 
 
 def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotCompared]:
@@ -36396,25 +36486,24 @@ def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotC
     if not any(path in pipeline_files(new) or revisions.in_old(path) in pipeline_files(old)
                for path in paths):
         return
-    # 1. A line passes other tfvars files, which have not just moved.
-    for edit in edits_of_lines(revisions, [lines_by_name(side, True).get(VAR_FILE, [])
-                                           for side in (old, new)]):
+    # 1. A line chooses other tfvars files or backend settings, which have not just moved.
+    for edit in edits_of_lines(revisions, *(tuple(lines_by_name(side, False).get(CHOSEN_FILE, ()))
+                                            for side in (old, new))):
         is_other = any(revisions.changed_names.isdisjoint(map(os.path.basename, line.split()))
                        for line in {*edit.then} - {*edit.now})
         if edit.file in paths and edit.now and is_other:
             file = new.name(edit.file)
-            part = Assumption.SAME_PIPELINE.broken(file, "A changed line passes other tfvars files")
+            part = Assumption.SAME_PIPELINE.broken(file, "A changed line passes other tfvars files or backend settings")
             yield part._replace(stakes=(Stake(file, Harm.UNSEEN, stack=""),), files=(edit.file,))
     # 2. A line sets an input of some stacks.
     takers: dict[PipelineEdit, dict[SupposedChange, None]] = {}
     for stack in filter(listing.pairing.in_place, sorted(new.stacks)):
-        for node, lines in lines_of_inputs(listing, stack):
-            for edit in edits_of_lines(revisions, lines) if any(lines) else ():
-                takers.setdefault(edit, {})[stack, (node,)] = None
+        for node, edit in edited_inputs(revisions, stack):
+            takers.setdefault(edit, {})[stack, (node,)] = None
     for edit in sorted(each for each in takers if each.file in paths):
         what = some([*{node.lstrip("$"): None for _, (node,) in takers[edit]}], 2)
         stacks = {new.name(stack): None for stack, _ in takers[edit]}
-        where = "this stack" if [*stacks] == ["."] else some_with_production(stacks, 2)
+        where = "the root module" if [*stacks] == ["."] else some_with_production(stacks, 2)
         part = Assumption.SAME_PIPELINE.broken(
             new.name(edit.file), f"A changed line sets {what}, which {where} may get from outside")
         ground = Ground(ascii(edit._replace(file=new.own_settings.name_of(edit.file))),
@@ -36423,7 +36512,7 @@ def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotC
 
 
 # --- other ways to run a stack --------------------------------------------------------
-# stage is "dev" by default, and the row of "prod" changes  ->  Assumption.DEFAULT_KEPT.broken(...)
+# stage is "dev" by default, and the row of "prod" changes  ->  NotCompared(OpenKind.ASSUMPTION, ...)
 #
 # That an edit shows nowhere is no evidence that it is safe. One of these has to hold:
 # 1. A run meets it, in this stack or in another. Then its forecast tells what the edit does.
@@ -36934,6 +37023,8 @@ def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iter
                    if not pipeline_lines(stack.snapshot, run.pair.stack, f"TF_VAR_{name}")}
         if lacking:
             names = some([f"var.{name}" for name in sorted(lacking)], 3)
+            if not lacking.isdisjoint(each.name for each in refused_defaults(new)):
+                names += ", whose validation refuses its default"
             yield NotCompared(
                 OpenKind.LACKING_VALUE, run.environment.name, f"Nothing here gives it {names}, so"
                 " its plan fails unless the pipeline does.", "Set it in a tfvars file. If the"
@@ -37700,7 +37791,8 @@ class Scales:
     @cached_for_one_command
     def stakes_of_directory(self, place: str) -> tuple[Stake, ...] | None:
         """Return what the edits of a directory could lose with any values, or None if we cannot tell."""
-        if is_example(self.new, place) or not self.new.has_files(place):
+        is_shown_off = "example" in self.new.name(place) and is_example(self.new, place)
+        if is_shown_off or not self.new.has_files(place):
             return ()
         pair = StackPair(place, self.listing.pairing.in_place(place))
         if self.new.unit_in(place) or not pair.former:
@@ -37713,7 +37805,6 @@ class Scales:
         stakes += [module.placed(stake, "") for each in module.outcomes
                    for stake in each.stakes.values()]
         return tuple(dict.fromkeys(each._replace(cause="") for each in stakes))
-
 
 
 # --- the ledger -----------------------------------------------------------------------
@@ -38294,7 +38385,7 @@ def without_called_modules(stacks: list[ComparedStack]) -> list[ComparedStack]:
         return stacks
     callers: dict[str, set[ComparedStack]] = {}
     for stack in stacks:
-        for root in (each.forecast.new for each in stack.outcomes if each.forecast):
+        for root in (each.forecast.old for each in stack.outcomes if each.forecast):
             for module in modules_of(scopes_in(root.config))[1:]:
                 callers.setdefault(path_in(root.inputs.files.directory, module.directory), set()).add(stack)
 
@@ -38302,7 +38393,7 @@ def without_called_modules(stacks: list[ComparedStack]) -> list[ComparedStack]:
         return not (stack.is_reusable or is_example(stack.snapshot, stack.pair.stack))
 
     def is_told_by_callers(module: ComparedStack) -> bool:
-        own = callers.get(module.pair.stack, ()) if module.pair.is_module else ()
+        own = callers.get(module.pair.former, ()) if module.pair.is_module else ()
         return bool(own) and (any(map(is_applied_caller, own)) or (
             written_blocks_at_risk(module) <= set().union(*map(written_blocks_at_risk, own))))
     return [*filterfalse(is_told_by_callers, stacks)]
@@ -38343,7 +38434,7 @@ def choice_in_change(revisions: Revisions, downloads: Downloads | None,
 
 
 FOR_CALLERS = ("Keep the old behavior for such callers, or release this as a breaking change. If this"
-               f" is a root module, declare its environments in {OWN_SETTINGS}.")
+               f" is a root module, declare its environments in {OWN_SETTINGS} first.")
 
 
 def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
@@ -38352,10 +38443,10 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
     Stacks that lack the same inputs share their advice.
     """
     def wanted_by(stack: ComparedStack) -> list[WantedInput]:
-        wanted = [each for part in stack.not_compared for each in part.wanted
-                  if not (stack.is_reusable or is_set_by_tfvars(each, stack))]
+        asked = [each for part in stack.not_compared for each in part.wanted if not stack.is_reusable]
+        wanted = [each for each in asked if not is_set_by_tfvars(each, stack)]
         # An environment settles only what it sets, so its block needs all that the pipeline sets.
-        wanted += inputs_to_declare(stack) if wanted else ()
+        wanted += inputs_to_declare(stack) if asked else ()
         return [with_pipeline_values(each, stack) for each in wanted]
 
     def blocks_for(stack: ComparedStack) -> tuple[Environment, ...]:
@@ -42464,7 +42555,7 @@ class Verdict(NamedTuple):
             return "may make a plan fail"
         if harm is Harm.UNSEEN:
             lacks_only_modules = self.risks and all(each.fix is Remedy.GET for each in self.risks)
-            return "could not be checked" + " without -get" * bool(lacks_only_modules)
+            return "is only partly checked" + " without -get" * bool(lacks_only_modules)
         names = {loss_kind(read_address(each.what).kind).name for each in self.worst}
         return f"{'loses' if harm is Harm.LOST else 'may lose'} {listed_losses(names)}"
 
@@ -42512,7 +42603,7 @@ def listed_losses(names: Collection[str]) -> str:
 def place_in_stack(address: str, stack: str) -> str:
     """Return words such as "module.db in live/shop". Without an address, they name the stack."""
     if stack == ".":
-        return address or "this stack"
+        return address or "the root module"
     return f"{address} in {stack}" if address else stack
 
 
@@ -42715,7 +42806,10 @@ class ReviewAnswer(NamedTuple):
             levels.append(counted(result.checked - result.data_sources, "resource"))
         if levels and result.data_sources:
             levels[0] += f" and {counted(result.data_sources, 'data source')}"
-        if self.scope.stacks:
+        is_clean = self.changes is not None and not (result.findings or self.not_compared)
+        if is_clean and self.scope.stacks == 1 == len(self.stacks):
+            levels.append(place_in_stack("", *self.stacks))
+        elif self.scope.stacks:
             levels.append(counted(self.scope.stacks,
                                   "stack" if self.changes is None else "touched stack"))
         text = f" in {' of '.join(levels)}" if levels else ""
@@ -42732,19 +42826,20 @@ class ReviewAnswer(NamedTuple):
         is_untouched = self.scope.stacks == 0
         more = len(alike(with_renames_joined(result.findings, whole))) - number
         behind = [each for each in self.changes or () if each.stays_behind]
-        facts = [(len([each for each in self.destroyed if each.sure]), "resource", "destroyed"),
+        actions = Counter(each.action for each in self.destroyed if each.sure)
+        facts = [(actions["replace"], "resource", "would be replaced"),
+                 (sum(actions.values()) - actions["replace"], "resource", "would be destroyed"),
                  (len(behind), "resource", "left behind"), (result.missing, "module", "not downloaded")]
-        # What is not checked stands at the top. But "No findings" would read as if all were known.
         if number:
             text = counted(number, "finding")
         elif verdict.risks:
             text = counted(len(verdict.risks), "risk")
         else:
-            text = "No findings" if verdict.is_complete else "Nothing wrong in what could be checked"
+            text = "No errors or warnings" if more else "No findings"
         text += scope
         text += "; no stack is touched" if is_untouched else ""
-        text += f"; -all has {more} more" if more else ""
-        return "; ".join([text, *(f"{counted(amount, noun)} {what}" for amount, noun, what in facts if amount)]) + "."
+        told = [text, *(f"{counted(amount, noun)} {what}" for amount, noun, what in facts if amount)]
+        return "; ".join(told) + "." + (f" Show {counted(more, 'note')} with -all." if more else "")
 
     def text(self, whole: bool) -> str:
         """Return the review as text. One of the files alone is a list to work through, uncut."""
@@ -42867,7 +42962,7 @@ def accepted_items(used: InputsUsed, whole: bool) -> dict[str, list[str]]:
         found.setdefault("Accepted by a comment from an earlier release, which cannot be verified",
                          []).append(f'Replace {file}:{line} with "{text}"')
     for rule, pairs in grouped(used.suppressed, operator.itemgetter(0)).items():
-        what = some([address or "this stack" for _, address in pairs], len(pairs) if whole else 3)
+        what = some([address or "the root module" for _, address in pairs], len(pairs) if whole else 3)
         found.setdefault(f"Suppressed by {OWN_SETTINGS}", []).append(f"{rule}: {what}")
     return found
 
@@ -42936,8 +43031,9 @@ def runs_text(runs: list[tuple[str, str]], whole: bool = False) -> str:
     most = len(runs) if whole else 3
     stacks, environments = ([*dict.fromkeys(names)] for names in zip(*runs))
     if len(runs) == len(stacks) * len(environments):  # each stack with each environment
-        return inputs_text(some_with_production(stacks, most), environments, most)
-    places = [inputs_text(stack, [name]).removeprefix(" in ") or "this stack"
+        names = stacks if len(stacks) == 1 else [place_in_stack("", each) for each in stacks]
+        return inputs_text(some_with_production(names, most), environments, most)
+    places = [inputs_text(place_in_stack("", stack), [name]).removeprefix(" in ")
               for stack, name in runs]
     return f" in {some_with_production(places, most)}"
 
@@ -43070,7 +43166,7 @@ def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompare
                     key=lambda each: (not each.is_risk, production_rank(each.stack)))
     for first, *others in grouped(listed, lambda each: each if whole else (
             each.reason, each.fix)).values():
-        places = [left_out_text(each._replace(reason="")) or "this stack"
+        places = [left_out_text(each._replace(reason="")) or "the root module"
                   for each in (first, *others)]
         if others and all(each.stack == first.stack and each.address for each in (first, *others)):
             places[1:] = [each.address for each in others]
@@ -43222,8 +43318,6 @@ def said_of(group: list[Finding]) -> list[str]:
                  *(each.parts.rest for each in group)]
     return [line for sentence in dict.fromkeys(sentences)
             for line in sentence.rstrip(".").splitlines()]
-
-
 
 
 def from_top(file: str) -> str:
@@ -43399,7 +43493,8 @@ class EnvironmentRow(NamedTuple):
     @property
     def sums(self) -> str:
         """The same in the words of a plan."""
-        return "{} to add, {} to change, {} to destroy".format(*self.numbers)
+        numbers = (re.sub(r"\A0–", "up to ", each) for each in self.numbers)
+        return "{} to add, {} to change, {} to destroy".format(*numbers).capitalize()
 
     @property
     def stakes(self) -> str:
@@ -43409,7 +43504,7 @@ class EnvironmentRow(NamedTuple):
             return some([*dict.fromkeys(each.rule for each in self.findings)], 2)
         names = [*dict.fromkeys(module_of(without_keys(each.what))[1]
                                 for each in verdict.worst or verdict.stakes if each.stack)]
-        harm = verdict.harm_text if verdict.worst else "accepted" * bool(verdict.stakes)
+        harm = verdict.harm_text.removeprefix("is only ") if verdict.worst else "accepted" * bool(verdict.stakes)
         return ": ".join(filter(None, [harm, some([*filter(None, names)], 1)]))
 
     @property
@@ -43661,7 +43756,7 @@ def table_markdown(rows: Sequence[EnvironmentRow]) -> tuple[str, list[str]]:
     for group in equal_rows(rows):
         first = group[0]
         stacks = some_with_production(
-            "this stack" if stack == "." else code_span(stack[len(start):].removeprefix("/"))
+            "the root module" if stack == "." else code_span(stack[len(start):].removeprefix("/"))
             for stack in dict.fromkeys(row.stack for row in group))
         environments = some_with_production(dict.fromkeys(row.environment for row in group))
         each = ", each" if len(group) > 1 else ""
@@ -45229,7 +45324,7 @@ show();
 
 COLORS_TOLD = {
     "create": "is created", "update": "is updated in place", "destroy": "is destroyed",
-    "lost": "is destroyed, and takes something along for good", "read": "is read during the apply",
+    "lost": "is destroyed, with data loss", "read": "is read during the apply",
     "unknown": "may change, but is not checked", "fail": "fails the check",
     "risk": "may lose something", "pass": "passes",
     "reader": "is not touched, but reads one that is"}

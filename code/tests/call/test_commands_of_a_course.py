@@ -33,7 +33,7 @@ class InitWritesNothing(Engine):
         self.root(block("aws_vpc.a"))
         ran = self.run_main("init")
         self.assertEqual(ran.status, 0)
-        self.assertIn("Warning: minigraph does not plan this: resource type (aws_vpc.a)", ran.err)
+        self.assertIn("Warning: Unsupported resource type \"aws_vpc\"", ran.err)
         self.assertIn('Go on with "minigraph order".', ran.out)
 
     def test_an_option_that_would_have_to_be_written_down_is_refused(self):

@@ -116,7 +116,7 @@ class TheCommandsAgree(Committed):
         for text in (*declined, output('contains(["a", null], null)'), output('cidrsubnets("fd00::/16", 48)')):
             self.assertEqual([0, 0, 0], self.statuses(text), text)
             if text in declined:
-                self.assertIn("minigraph does not plan this", self.refused("plan"))
+                self.assertIn("Not supported", self.refused("plan"))
 
     def test_on_errors_that_may_not_stop_a_plan(self):
         self.commit({"main.tf": block("aws_vpc.a")})

@@ -131,7 +131,7 @@ class ItListsWhatIsDestroyed(Committed):
         self.git("rm -rq gone store/b.tf")
         self.files({"app/prod.tfvars": 'names = ["a"]'})
         self.assertEqual("""\
-This change could not be checked without -get: module.store in store.
+This change is only partly checked without -get: module.store in store.
 Incomplete: 1 part is not checked.
 
 Destroyed in app (prod):
@@ -150,7 +150,8 @@ Not checked:
        To accept it, fill in REASON and put this into .minigraph.hcl:
        # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v3 REASON
 
-1 risk in 3 touched stacks; 2 resources destroyed; 1 resource left behind.
+1 risk in 3 touched stacks; 2 resources would be destroyed; 1 resource left
+behind.
 """, re.sub(r"stakes=1:\w+", "stakes=1:X",
             re.sub(rf"into\s+{re.escape(self.directory)}/", "into ", self.done("review", "-since=HEAD"))))
 

@@ -35,7 +35,7 @@ class OneVerdict(Committed):
 
     def verdicts(self):
         """Return the verdict of each command in each format."""
-        signs = {"This change passes": "pass", "This change could not": "risk", "This change": "fail"}
+        signs = {"This change passes": "pass", "This change is only": "risk", "This change": "fail"}
         found = {json.loads(self.run_main(*words.split()).out)["verdict"] for words in (
             "review -since=HEAD -json", "diff -json", "graph -since=HEAD -format=json")}
         texts = [self.run_main(*words.split()).out for words in (
@@ -128,7 +128,7 @@ class NoChangeHasToBeShown(Edited):
 
     def test_a_template_that_breaks_the_plan_is_named(self):
         text = block("x_y.b") + block("aws_instance.a", 'user_data = templatefile("t", { id = x_y.b.id })')
-        for template, told in (("«a¦»", "the file t, which is not there"), ("${«id¦port»}", "uses port"),
+        for template, told in (("«a¦»", "the file t, which is not there"), ("${«id¦port»}", 'uses "port"'),
                                ("${id«}¦»", "has a syntax error")):
             self.assertIn(told, self.left_out({"main.tf": text, "t": template}))
 

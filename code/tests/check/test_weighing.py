@@ -128,7 +128,7 @@ class TheFirstLineSaysWhatIsTrue(Weighed):
 
     def test_may_lose_needs_an_object_that_holds_something(self):
         self.assertEqual("This change may lose data: aws_s3_bucket.a.", self.first_line(STAGE + bucket(self.ROW)))
-        self.assertEqual("This change could not be checked: acme_thing.a.", self.first_line(block("acme_thing.a", "n = «1¦2»")))
+        self.assertEqual("This change is only partly checked: acme_thing.a.", self.first_line(block("acme_thing.a", "n = «1¦2»")))
 
     def test_prevent_destroy_that_we_do_not_know_may_stop_the_plan(self):
         def task(family, switch):
@@ -169,7 +169,7 @@ class ARowIsGreenOnlyIfNothingIsAtStake(Committed):
 
     def test_so_does_a_file_that_belongs_to_no_stack(self):
         texts = {"app/main.tf": policy('"«a¦b»"'), "run.sh": "terraform apply -var-file=«a¦b».tfvars"}
-        self.assertIn("| `run.sh` | 0 | 0 | **?** | 🟡 could not be checked |", self.table(texts))
+        self.assertIn("| `run.sh` | 0 | 0 | **?** | 🟡 partly checked |", self.table(texts))
 
     def test_an_accepted_loss_is_not_green_either(self):
         texts = {"app/main.tf": "«¦# minigraph:ignore It is empty.»\n" + bucket('"«a¦b»"'), "net/main.tf": policy('"«a¦b»"')}

@@ -344,7 +344,7 @@ class OneDecision(Accepted):
             return CALL.replace("source", f'stage = "{name}"\nsource')
         self.accept({"app/main.tf": call("«a¦b»"), "web/main.tf": call("a"), "modules/m/main.tf": STAGE + bucket("var.stage")})
         self.assertIn("minigraph:ignore", Path(self.path("modules/m/main.tf")).read_text())
-        self.assertIn("in 1 touched stack", self.printed())
+        self.assertIn("No findings in app", self.printed())
 
     def test_two_take_two(self):
         answer = self.change({"app/main.tf": LOSS + block("aws_s3_bucket.b", 'bucket = "«c¦d»"')})

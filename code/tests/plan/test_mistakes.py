@@ -380,7 +380,7 @@ class AMistakeIsRefused(Words):
                 self.lay_out(stack)
                 for command in ("validate", "apply"):
                     told = unwrapped(self.refused(command))
-                    self.assertTrue(sentence in told or command == "apply" and "does not plan this" in told, told)
+                    self.assertTrue(sentence in told or command == "apply" and "upported" in told, told)
                 self.assertNotIn("terraform.tfstate", self.names())
 
     def test_in_variables(self):

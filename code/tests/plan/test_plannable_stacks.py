@@ -110,7 +110,7 @@ resource "local_file" "kept" {
             with self.subTest(change):
                 write(self.directory, "more.tf",
                       f'resource "local_file" "kept" {{\n  filename = "kept.txt"\n  content = "x"\n  {change}\n}}')
-                self.check(f"minigraph does not plan this: {names}", "on more.tf line 4:", advice, "Nothing was changed",
+                self.check(f"Not supported: {names}", "on more.tf line 4:", advice, "Nothing was changed",
                            "work on any configuration")
 
     def test_any_other_block(self) -> None:
@@ -119,14 +119,14 @@ resource "local_file" "kept" {
                 ('variable "v" { ephemeral = true }', "ephemeral (var.v)", ""),
                 ('removed {\n  from = terraform_data.b\n  provisioner "local-exec" {}\n}', "provisioner", ""),
                 ('module "m" { source = "acme/m/local" }', "missing module (module.m)", "tofu get"),
-                ('resource "cloud_box" "b" {}', "resource type (cloud_box.b)", "local_file, random_pet, terraform_data"),
+                ('resource "cloud_box" "b" {}', 'resource type "cloud_box"', "local_file, random_pet, terraform_data"),
                 ('import {\n  to = terraform_data.a\n  id = "x"\n}', "import", ""),
                 ('check "c" {\n  data "local_file" "d" {}\n}', "a data source in a check (check.c)", ""),
                 ('provider "local" { x = 1 }', "provider (provider.local)", ""),
                 ('terraform {\n  backend "s3" {}\n}', "backend", "terraform.tfstate")):
             with self.subTest(text):
                 write(self.directory, "other.tf", text)
-                self.check(f"minigraph does not plan this: {names}", "on other.tf line ", advice)
+                self.check(names, "on other.tf line ", advice)
 
     def test_a_saved_plan_of_the_time_before_is_stale_not_carried_out(self) -> None:
         self.done("plan", "-out=p")

@@ -30,10 +30,10 @@ WORDS = f'''
     resource.for_each | T a << «for_each = {{ k = 1 }}» >>  ->  obeyed: a["k"]: Creating
     resource.depends_on | T b << >> T a << «depends_on = [T.b]» >>  ->  obeyed: "dependencies": [ "terraform_data.b" ]
     resource.provider | T a << «provider = terraform» >>  ->  idle
-    resource.provider | T a << «provider = other» >>  ->  refused: does not plan this: provider
-    resource.connection | T a << «connection << host = "x" >>» >>  ->  refused: does not plan this: connection
+    resource.provider | T a << «provider = other» >>  ->  refused: Not supported: provider
+    resource.connection | T a << «connection << host = "x" >>» >>  ->  refused: Not supported: connection
     resource.provisioner | T a << «provisioner "local-exec" << command = "true" >>» >>  ->  refused: provisioner
-    resource._ | T a << «_ << input = 1 >>» >>  ->  refused: does not plan this: _
+    resource._ | T a << «_ << input = 1 >>» >>  ->  refused: Not supported: _
     resource.locals | T a << «locals << >>» >>  ->  refused: "locals" is
     resource.lifecycle | T a << «lifecycle << >>» >>  ->  idle
     lifecycle.create_before_destroy | T a << triggers_replace = var.n; lifecycle << «create_before_destroy = true» >> >>
@@ -48,7 +48,7 @@ WORDS = f'''
         T a << lifecycle << «precondition << {FAILS} >>» >> >>  ->  obeyed: Not zero.
     lifecycle.postcondition postcondition.condition postcondition.error_message |
         T a << lifecycle << «postcondition << {FAILS} >>» >> >>  ->  obeyed: Not zero.
-    lifecycle.destroy | T a << lifecycle << «destroy = false» >> >>  ->  refused: does not plan this: destroy
+    lifecycle.destroy | T a << lifecycle << «destroy = false» >> >>  ->  refused: Not supported: destroy
     lifecycle.action_trigger action_trigger.events action_trigger.actions action_trigger.condition action_trigger.on_failure |
         T a << lifecycle << «action_trigger << events = []; actions = [] >>» >> >>  ->  refused: action_trigger
     data | «{READER} >>»  ->  obeyed: data.local_file.d: Reading
@@ -57,12 +57,12 @@ WORDS = f'''
     data.depends_on | T b << >> {READER} «depends_on = [T.b]» >>  ->  obeyed: will be read during apply
     data.lifecycle | {READER} «lifecycle << postcondition << {FAILS} >> >>» >>  ->  obeyed: Not zero.
     data.provider | {READER} «provider = local» >>  ->  idle
-    data._ data.locals | {READER} «_ << >>» >>  ->  refused: does not plan this: _
-    ephemeral ephemeral.lifecycle | «ephemeral "random_password" "p" << >>»  ->  refused: does not plan this: ephemeral
+    data._ data.locals | {READER} «_ << >>» >>  ->  refused: Not supported: _
+    ephemeral ephemeral.lifecycle | «ephemeral "random_password" "p" << >>»  ->  refused: Not supported: ephemeral
     action action.count action.for_each action.provider action.config | «action "a_b" "c" << >>»  ->  refused: action
-    list | «list "a_b" "c" << >>»  ->  refused: does not plan this: list
+    list | «list "a_b" "c" << >>»  ->  refused: Not supported: list
     import import.to import.id import.identity import.for_each import.provider |
-        T a << >> «import << to = T.a; id = "x" >>»  ->  refused: does not plan this: import
+        T a << >> «import << to = T.a; id = "x" >>»  ->  refused: Not supported: import
     variable variable.default | variable "v" << «default = "heron"» >> output "o" << value = var.v >>  ->  obeyed: heron
     variable.type | variable "v" << default = "7"; «type = number» >> output "o" << value = var.v >>  ->  obeyed: o = 7
     variable.type | variable "v" << default = {{ typo = 1 }}; «type = object({{}})» >>  ->  warned: no attribute "typo"
@@ -71,7 +71,7 @@ WORDS = f'''
         ->  obeyed: (sensitive value)
     variable.nullable | variable "v" << default = 5; «nullable = false» >> output "o" << value = var.v >>
         @terraform.tfvars v = null  ->  obeyed: o = 5
-    variable.ephemeral | variable "v" << default = 1; «ephemeral = true» >>  ->  refused: does not plan this: ephemeral
+    variable.ephemeral | variable "v" << default = 1; «ephemeral = true» >>  ->  refused: Not supported: ephemeral
     variable.deprecated | variable "v" << «deprecated = "Use w."» >> @terraform.tfvars v = 1  ->  warned: Use w.
     variable.deprecated | {MODULE} v = 1 >> @m/main.tf variable "v" << «deprecated = "Use w."» >>  ->  warned: Use w.
     variable.const | variable "v" << default = 1; «const = true» >>  ->  warned: does not know "const"
@@ -82,7 +82,7 @@ WORDS = f'''
     output output.value | «output "o" << value = "heron" >>»  ->  obeyed: o = "heron"
     output.description | output "o" << value = 1; «description = "x"» >>  ->  idle
     output.sensitive | output "o" << value = 1; «sensitive = true» >>  ->  obeyed: o = (sensitive value)
-    output.ephemeral | output "o" << value = 1; «ephemeral = true» >>  ->  refused: does not plan this: ephemeral
+    output.ephemeral | output "o" << value = 1; «ephemeral = true» >>  ->  refused: Not supported: ephemeral
     output.deprecated | output "o" << value = 1; «deprecated = "Use p."» >>  ->  obeyed: "deprecated": "Use p."
     output.deprecated | {MODULE} >> locals << a = module.m.o >> @m/main.tf output "o" << value = 1; «deprecated = "Use p."» >>
         ->  warned: module.m.o is deprecated
@@ -125,17 +125,17 @@ WORDS = f'''
     language | «language << >>»  ->  warned: does not know "language"
     terraform.backend backend.path | T a << >> terraform << backend "local" << «path = "kept.json"» >> >>  ->  obeyed: kept.json
     backend.workspace_dir | T a << >> terraform << backend "local" << «workspace_dir = "others"» >> >>  ->  idle
-    terraform.backend | terraform << «backend "s3" << >>» >>  ->  refused: does not plan this: backend
+    terraform.backend | terraform << «backend "s3" << >>» >>  ->  refused: Not supported: backend
     terraform.backend | {MODULE} >> @m/main.tf terraform << «backend "s3" << >>» >>  ->  warned: "backend" is ignored
-    terraform.cloud | terraform << «cloud << >>» >>  ->  refused: does not plan this: backend (cloud)
-    terraform.state_store | terraform << «state_store "x" << >>» >>  ->  refused: does not plan this: backend (state_store)
+    terraform.cloud | terraform << «cloud << >>» >>  ->  refused: Not supported: backend (cloud)
+    terraform.state_store | terraform << «state_store "x" << >>» >>  ->  refused: Not supported: backend (state_store)
     terraform.encryption | terraform << «encryption << >>» >>  ->  refused: cannot encrypt
     terraform.provider_meta | {LOCAL} terraform << «provider_meta "local" << a = 1 >>» >>  ->  refused: takes none
     terraform.provider_meta | terraform << «provider_meta "aws" << a = 1 >>» >>  ->  idle
     terraform.required_providers required_providers.source | {LOCAL} terraform << required_providers <<
         «local = {{ source = "registry.opentofu.org/HashiCorp/local", version = "~> 2.5" }}» >> >>  ->  idle
     required_providers.source | {LOCAL} terraform << required_providers << «local = {{ source = "acme/local" }}» >> >>
-        ->  refused: does not plan this: provider source (local_file.f)
+        ->  refused: Not supported: provider source (local_file.f)
     required_providers.version | {LOCAL} terraform << required_providers << «local = {{ version = "2.1.0" }}» >> >>
         ->  warned: The version of hashicorp/local is not met
     required_providers.configuration_aliases | {MODULE} >> @m/main.tf terraform << required_providers <<

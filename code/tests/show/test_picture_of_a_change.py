@@ -105,4 +105,4 @@ class TheComment(Following):
         self.assertIn("| production, alpha, beta and 2 more, each |", text)
 
     def test_if_only_modules_are_missing_the_headline_says_that(self):
-        self.assertIn("This change could not be checked without -get", self.comment({"app/main.tf": REMOTE}).splitlines()[0])
+        self.assertIn("This change is only partly checked without -get", self.comment({"app/main.tf": REMOTE}).splitlines()[0])

@@ -9,7 +9,7 @@ import re
 from unittest import mock
 
 import main
-from native import Committed, block
+from native import ROOT_MODULE, Committed, block
 from tables import Specs
 
 PLAN = "Terraform will perform the following actions:\n\n  # {0}.a must be replaced\n-/+ resource \"{0}\" \"a\" {{\n{1}\n    }}\n"
@@ -151,7 +151,18 @@ class WhatComesFirst(Report):
 
     def test_a_comment_that_is_there_is_not_taken_for_consent(self):
         text = self.compared("# minigraph:ignore once\n" + block("aws_s3_bucket.a", 'bucket = "«a¦b»"')).out
-        self.assertIn("does not cover this", text)
+        self.assertIn("counts only in the change that adds or edits it", " ".join(text.split()))
+
+    def test_a_comment_that_does_not_fit_is_told_why(self):
+        for words, told in (("colour=red", 'unknown filter "colour"'),
+                            ("enviroment=prod", "has environment=prod, but the environment here is default")):
+            text = self.compared(f"«¦# minigraph:ignore {words} Empty.\n»" + block("aws_s3_bucket.a", 'bucket = "«a¦b»"')).out
+            self.assertIn(told, " ".join(text.split()))
+
+    def test_an_error_names_its_block(self):
+        text = block('variable "s"', "sensitive = true") + ROOT_MODULE
+        ran = self.after({"main.tf": text}, {"main.tf": text + block('output "o"', "value = var.s")})
+        self.assertIn("output.o: Output refers to sensitive values", ran.out)
 
 
 class TheCauseForces(Report):
