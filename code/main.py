@@ -71,8 +71,7 @@ Contents (search for the name of a section; each uses only what stands above it,
            what a plan changes · where a changed value comes from · which edits explain a plan ·
            causes in words · changes as answers list them
   FORECAST how two values differ · values on both sides of a forecast · an open part ·
-           the forecast · what a forecast leaves open · the root of a doubt · what a run reads ·
-           edited values · whether a run meets an edit
+           the forecast · what a forecast leaves open · the root of a doubt · what a run reads
   RACES    hidden dependencies · what exists together · two owners of one thing ·
            findings on the order · the values that resources hold · suspects · ignore comments ·
            what a comment accepts · the findings of a stack · reviewing directories
@@ -6631,7 +6630,7 @@ def inputs_of_tree(written: Value) -> TreeInputs | None:
     kinds = {node.kind for node in nodes}
     others = {node.value for node in nodes if node.kind == "call"} - FUNCTIONS.keys() - {"try", "can"}
     is_loop_over_files = "for" in kinds and all(name.startswith("file") for name in others)
-    if others and not is_loop_over_files or kinds & {"altered", "written"}:
+    if others and not is_loop_over_files or "written" in kinds:
         return None
     return TreeInputs([*dict.fromkeys(node.value for node in nodes if node.kind == "reference")],
                       {name for each in references_in(written) for name in each.whole[:1]}, bool(others))
@@ -21645,8 +21644,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 #   the forecast:  Forecast, FORECAST_SOURCE, sets_only_tags, is_requested, REASON_OF_PATH,
 #                  with_replaced
 #   what it reads: reads_of, note_mentions
-#   its edits:     ValueEdit, value_edits, EditProbe, ends_of_edit, reach_of, users_in,
-#                  hunks_between, edited_nodes
+#   its edits:     reach_of, users_in, edited_nodes
 #   what it lacks: PlannedForecast, modules_on_one_side, doubtful_moves, values_not_computed,
 #                  new_plan_errors, other_provider_sources, versions_beyond_table, other_majors,
 #                  unchecked_changes, unknown_contents, possible_losses
@@ -21656,7 +21654,7 @@ def cause_of_difference(way: WayBack, change: Planned, body: Term,
 #                  left_at_default, Assumption, bodies_of, arguments_of, values_of_choosers,
 #                  TracingInstance, is_refreshed, is_refused, account_of_role, with_supposition,
 #                  with_values, errors_for_any_inputs, errors_of_forecast, was_never_run,
-#                  blocks_with_objects, required_keys, is_read_again, errors_on_any_state,
+#                  open_switches, required_keys, is_read_again, errors_on_any_state,
 #                  validation_errors, block_of_error, has_loop, unknown_parts, error_of_fault
 #   its stakes:    Stake, Harm, SupposedChange, Ground, DecidingValues, BlockInFile
 
@@ -23114,6 +23112,12 @@ def edited_nodes(old: ModuleInstance, new: ModuleInstance, has_new_data: bool) -
         edited.update(node for node, texts in now.items()
                       if any(has_match(FILE_CALL, text) for text in texts))
     return edited
+
+
+@cached_by_files
+def reach_of(config: Config, nodes: frozenset[str]) -> set[str]:
+    """Return some nodes, and all that refers to them in any number of steps."""
+    return reachable(users_in(config), *nodes) | nodes
 
 
 @cached_by_files
@@ -24904,453 +24908,6 @@ def reads_of(config: Config, with_guesses: bool) -> set[PathRead]:
     if with_guesses:
         note_mentions(files, [each.value for each in config.inputs.variables.values()])
     return files.reads.union(*files.data_reads.values())
-
-
-# --- edited values --------------------------------------------------------------------
-# { dev = "a", prod = "b" } becomes { dev = "a", prod = "c" }  ->  ValueEdit(local.names, ("prod",))
-#
-# A run can read a file and never meet the value that was edited, as when it chooses another row.
-# So each edit is found by itself, and comes with another value that can stand in its place.
-
-NO_VALUES = ("//", "description", "depends_on", "lifecycle", "validation", "precondition",
-             "sensitive", "deprecated", *AFTER_THE_PLAN)  # these reach no argument of an object
-OF_WHOLE_BLOCK = ("source", "version", "provider", "providers")  # these count for each instance
-TEXT_CALL = lazy_pattern(r"\b(template)?file\s*\(")  # a checksum chooses no part of a file
-MOST_COMPARED_LINES = 20_000  # in a longer data file, all that has changed counts as one edit
-
-
-class ValueEdit(NamedTuple):
-    """One edited value, on the side of a forecast that has it."""
-
-    key: tuple[Any, ...]  # it is the same in each run and each stack that has this edit
-    place: str  # the file and the line
-    is_new: bool  # False if only the old revision has the value
-    nodes: frozenset[str]  # the blocks that get the value first
-    block: Block | None = None
-    other: Callable[[], Block] | None = None  # makes the block with the other value
-    file: str = ""  # if the edit is in a file that a function reads, its full path
-    other_text: Callable[[], str] | None = None
-    is_input: bool = False  # whether it is in what a root variable is given
-    row: Any = None  # the ValueEdit of the new or deleted row that it is a part of
-
-
-def parsed_part(part: Value) -> Value:
-    """Return a part of a block, with a tree in place of a template or of a plain value."""
-    return part if isinstance(part, (dict, list, Expression)) else tree_of(part)
-
-
-def inner_parts(part: Value) -> dict[Value, Value]:
-    """Return what a list, an object or an expression consists of, by the step to each."""
-    items = part.parts if isinstance(part, Expression) else part
-    steps = items if isinstance(items, dict) else range(len(items))
-    return {step: parsed_part(items[step]) for step in steps}
-
-
-def head_of_part(part: Value) -> tuple[str, Any]:
-    """Return all that makes a part what it is, except for its inner parts."""
-    if not isinstance(part, Expression):
-        return "object" if isinstance(part, dict) else "tuple", "written"
-    if part.kind == "literal":
-        return part.kind, value_symbol(part.value)
-    return part.kind, part.value.whole if isinstance(part.value, Reference) else part.value
-
-
-def form_of_part(part: Value) -> Any:
-    """Return something hashable that two parts share if they differ only in their layout."""
-    if isinstance(part, COLLECTIONS):
-        return json.dumps(part, sort_keys=True, default=value_symbol)
-    inner = inner_parts(part)
-    return head_of_part(part), frozenset(zip(inner, map(form_of_part, inner.values())))
-
-
-def counterparts(part: Value, other: Value) -> dict[Value, Value]:
-    """Pair the steps into two parts of one kind: by key, else by position, else by content."""
-    mine, theirs = inner_parts(part), inner_parts(other)
-    if isinstance(part, Expression) and part.kind == "object":
-        keys = {form_of_part(theirs[at]): at for at in range(0, len(theirs), 2)}
-        return {at: keys[key] + at % 2 for at in mine
-                if (key := form_of_part(mine[at - at % 2])) in keys}
-    if isinstance(part, dict) or len(mine) == len(theirs):
-        return {step: step for step in mine if step in theirs}
-    alike = grouped(theirs, lambda step: form_of_part(theirs[step]))
-    return {step: rest.pop() for step in mine if (rest := alike.get(form_of_part(mine[step])))}
-
-
-def altered_leaves(part: Value, path: Path) -> Iterator[tuple[Path, Value]]:
-    """Yield each literal and reference in a part, with an expression for another value."""
-    inner = inner_parts(part)
-    if not inner and getattr(part, "kind", "") != "element":
-        yield path, Expression("altered", part)
-    for step, each in inner.items():
-        yield from altered_leaves(each, (*path, step))
-
-
-def edited_parts(part: Value, other: Value, path: Path,
-                 is_new: bool) -> Iterator[tuple[Path, Value]]:
-    """Yield the smallest parts of one revision that the other lacks, each with another value.
-
-    1. For a literal that takes the place of another, that is the old one.
-    2. A row, an element or an argument that only one side has is left out.
-    3. In all else that is written anew, each literal and each reference is an edit.
-    """
-    if isinstance(part, COLLECTIONS) and form_of_part(part) == form_of_part(other):
-        return
-    (kind, own), (other_kind, theirs) = head_of_part(part), head_of_part(other)
-    if (kind, own) != (other_kind, theirs):
-        if not kind == other_kind == "literal":
-            yield from altered_leaves(part, path)
-        elif is_new:
-            yield path, other
-        return
-    pairs = counterparts(part, other)
-    others = inner_parts(other)
-    for step, each in inner_parts(part).items():
-        if step in pairs:
-            yield from edited_parts(each, others[pairs[step]], (*path, step), is_new)
-            continue
-        if kind in ("object", "tuple"):
-            yield (*path, step), DROPPED
-        yield from altered_leaves(each, (*path, step))
-
-
-def with_written_part(whole: Value, path: Path, other: Value) -> Value:
-    """Return a body with another value at a path, which may lead into the tree of a template."""
-    if not path:
-        return other
-    whole = parsed_part(whole)
-    step = path[0]
-    inner = whole.parts if isinstance(whole, Expression) else whole
-    items = dict(inner) if isinstance(inner, dict) else dict(enumerate(inner))
-    items[step] = with_written_part(items[step], path[1:], other)
-    if items[step] is DROPPED:
-        has_key = isinstance(whole, Expression) and whole.kind == "object"
-        for each in (step - step % 2, step - step % 2 + 1) if has_key else (step,):
-            del items[each]
-    if isinstance(whole, Expression):  # without its text, it is not taken for what was written
-        value = None if whole.kind == "splat" else whole.value
-        return Expression(whole.kind, value, tuple(items.values()))
-    if isinstance(whole, dict):
-        return items
-    made: list[Value] = NestedBlocks() if isinstance(whole, NestedBlocks) else []
-    made += items.values()
-    return made
-
-
-def block_with_part(block: Block, path: Path, other: Value) -> Block:
-    """Return a block with another value at a path."""
-    return block._replace(body=with_written_part(block.body, path, other))
-
-
-def is_in_each_object(block: Block, path: Path) -> bool:
-    """Return whether each object of a block gets a part, because nothing on the way chooses."""
-    if path[0] in OF_WHOLE_BLOCK:
-        return block.kind in ("module", *RESOURCES)
-    if block.kind != "resource" or path[0] in ("count", "for_each") or "dynamic" in path:
-        return False
-    part: Value = block.body
-    for step in path:
-        kind, name = head_of_part(part)
-        if kind not in ("object", "tuple", "template") and name != "jsonencode":
-            return False
-        part = inner_parts(part)[step]
-    return True
-
-
-def values_in(block: Block | None) -> Body:
-    """Return the arguments of a block that can reach an object."""
-    if not block or block.kind == "local":
-        return block.body if block else {}
-    found = {name: written for name, written in block.body.items() if name not in NO_VALUES
-             or name == "description" and block.kind not in ("variable", "output")}
-    if "enabled" in repetition_of(block):
-        found["lifecycle"] = block.body["lifecycle"]
-    return found
-
-
-def edits_in_block(side: ForecastInstance, node: str, block: Block,
-                   other: Block | None) -> Iterator[ValueEdit]:
-    """Yield the edits in one side of a block. Those that each of its objects gets count as one."""
-    deps, _ = shared_graph(side.config)
-    file = path_in(side.inputs.files.directory, block.spot.file)
-    is_new = side.is_new_side
-
-    def edit(path: Path, changed: Callable[[], Block] | None, how: str = "") -> ValueEdit:
-        variable = f"{node}.var.{path[0]}" if path and changed else ""
-        nodes = {variable if variable in deps else node}
-        if block.kind == "module" and node in nodes:
-            nodes |= {each for each in deps if each.startswith(f"{node}.")}
-        line = side.config.line_of(spot_inside(block, path))
-        return ValueEdit((file, block.address, changed and path, how, is_new), line, is_new,
-                         frozenset(nodes), block, changed)
-    if not other and block.kind in ("resource", "module"):
-        yield from () if is_new else [edit((), None)]  # a new block has nothing to lose
-        return
-    if not other and not is_new:  # what has used it is edited too
-        return
-    mine, theirs = values_in(block), values_in(other)
-    if block.kind == "variable":  # a type is no value, but it may have defaults in it
-        types = [each.pop("type", "any") for each in (mine, theirs)]
-        if other and is_new and types[0] != types[1]:
-            yield edit(("type",), partial(block._replace, body={**block.body, "type": types[1]}))
-    rows: dict[Path, ValueEdit] = {}
-    for path, value in edited_parts(mine, theirs, (), is_new):
-        if is_in_each_object(block, path):
-            yield edit(path, None)
-            continue
-        found = edit(path, partial(block_with_part, block, path, value), value.kind)
-        around = (rows.get(path[:size]) for size in range(2, len(path)))
-        yield found._replace(row=next(filter(None, around), None))
-        if value is DROPPED:
-            rows[path] = found
-
-
-def edits_in_input(side: ForecastInstance, other: ForecastInstance,
-                   variable: Block) -> Iterator[ValueEdit]:
-    """Yield the edits in what a root variable is given, as if that were its default."""
-    def as_written(root: ForecastInstance) -> Body:
-        block = root.config.blocks.get(variable.address)
-        value = wholly_unmarked(root.value_of(block)) if block else None
-        return {"default": with_texts(value, escaped_for_template)}
-    given = side.inputs.variables.get(variable.name)
-    if not (given and given.source):
-        return
-    mine = as_written(side)
-    stand_in = variable._replace(body={**variable.body, **mine})
-    file = path_in(side.inputs.directory, given.source)
-    for path, value in edited_parts(mine, as_written(other), (), side.is_new_side):
-        yield ValueEdit((file, variable.address, path, value.kind, side.is_new_side),
-                        side.inputs.place(variable.name, path[1:]), side.is_new_side,
-                        frozenset([variable.address]), variable,
-                        partial(block_with_part, stand_in, path, value), is_input=True)
-
-
-def hunks_between(old: list[str], new: list[str]) -> list[tuple[int, int, int, int]]:
-    """Return each stretch in which two lists of lines differ, with its start and end in both."""
-    import difflib
-    if len(old) + len(new) > MOST_COMPARED_LINES:
-        return [(0, len(old), 0, len(new))]
-    steps = difflib.SequenceMatcher(None, old, new).get_opcodes()
-    return [step[1:] for step in steps if step[0] != "equal"]
-
-
-@cached_for_one_command
-def edits_in_text(then: str, now: str) -> list[tuple[int, Callable[[], str]]]:
-    """Return the line of each edit in a data file, with what makes the text without that edit."""
-    old, new = (re.split(r"(?<=[\n,])", text) for text in (then, now))  # a line may hold many rows
-
-    def without(was: list[str], start: int, end: int) -> str:
-        return "".join([*new[:start], *was, *new[end:]])
-    lines = [*accumulate((piece.count("\n") for piece in new), initial=1)]
-    found: list[tuple[int, Callable[[], str]]] = []
-    for first, last, start, end in hunks_between(old, new):
-        if last - first != end - start:
-            found.append((lines[start], partial(without, old[first:last], start, end)))
-            continue
-        found += [(lines[at], partial(without, [was], at, at + 1))
-                  for at, was in enumerate(old[first:last], start) if was != new[at]]
-    return found
-
-
-def value_edits(forecast: Forecast, texts: Mapping[str, tuple[str, str]]) -> Iterator[ValueEdit]:
-    """Yield each edited value of a run. ``texts`` has both sides of the data files that it reads.
-
-    Of a remote module, the edit is its release, and not all that differs in its files.
-    """
-    old, new = forecast.old, forecast.new
-    then, now = (shared_graph(side.config)[1] for side in (old, new))
-    names = {node: moved_block(node, forecast.moves) if forecast.moves else node
-             for node in sorted(forecast.edited) if then.block_of(node)}
-    pairs = [*names.items(), *(("", node) for node in sorted(forecast.edited - {*names.values()}))]
-    calls = {moved_block(prefix.removesuffix("."), forecast.moves)
-             for prefix in then.scopes if prefix}
-    for was, node in pairs:
-        if not (was or calls.issuperset(module_paths(node))):
-            continue  # of a new call, the edit is what uses it
-        former, block = then.block_of(was), now.block_of(node)
-        is_edited = not (former and block) or str(former.body) != str(block.body)
-        for side, name, mine, other in ((old, was, former, block), (new, node, block, former)):
-            if mine and is_edited and not is_downloaded(mine.spot) and mine.kind != "check":
-                yield from edits_in_block(side, name, mine, other)
-            if mine and name.startswith("var."):
-                yield from edits_in_input(side, new if side is old else old, mine)
-    readers = {node: "".join(forms) for node, forms in written_forms(new).items()
-               if any(has_match(TEXT_CALL, text) for text in forms)} if texts else {}
-    for file, versions in texts.items():
-        name = new.config.shown(slashed.relpath(file, new.inputs.files.directory))
-        naming = [node for node, text in readers.items() if os.path.basename(file) in text]
-        for number, (line, text) in enumerate(edits_in_text(*versions)):
-            yield ValueEdit((file, number), f"{name}:{line}", True, frozenset(naming or readers),
-                            file=file, other_text=text)
-
-
-# --- whether a run meets an edit ------------------------------------------------------
-# With another value in the row "prod", no object of the run for "dev" differs  ->  it is not met
-
-
-def altered(value: Value) -> Value:
-    """Return a value that differs from another in each of its parts, and mostly has its type."""
-    value = unmarked(value)
-    if isinstance(value, dict):
-        return {key: altered(item) for key, item in value.items()} or {"x": "x"}
-    if isinstance(value, list):
-        return collection_like(value, map(altered, value)) or ["x"]
-    if isinstance(value, Unknown):
-        return unknown_from("altered", [value])
-    if isinstance(value, bool):
-        return not value
-    return value + 1 if isinstance(value, (int, Decimal)) else f"{value or ''}x"
-
-
-class ProbeInstance(TracingInstance):
-    """Evaluates a module with another value in the place of one edit.
-
-    All that the edit cannot reach comes from ``plain``, the same module as it is written.
-    """
-
-    edit: ValueEdit
-    other: Block | None
-    reached: AbstractSet[str]
-    plain: ModuleInstance | None
-
-    def child(self, call: Block, key: Value) -> ModuleInstance | None:
-        """Return an instance of a called module, for the same edit."""
-        child = super().child(call, key)
-        if isinstance(child, ProbeInstance):
-            child.edit, child.other, child.reached = self.edit, self.other, self.reached
-            child.plain = self.plain and self.plain.child(call, key)
-        return child
-
-    def probed(self, block: Block) -> Block:
-        """Return a block, or what takes its place."""
-        return self.other if self.other and block is self.edit.block else block
-
-    def value_of(self, block: Block) -> Value:
-        """Return the value of a block, which is computed anew only if the edit reaches it."""
-        is_reached = without_keys(self.prefix) + block.address in self.reached
-        if self.plain and (block.kind == "resource" or not is_reached):
-            return self.plain.value_of(block)
-        return super().value_of(block)
-
-    def argument(self, block: Block, path: Path, key: Value = None) -> Value:
-        """Return the value of an argument."""
-        return super().argument(self.probed(block), path, key)
-
-    def computed_arguments(self, block: Block, key: Value) -> Document:
-        """Return the arguments of an object."""
-        return super().computed_arguments(self.probed(block), key)
-
-    def variable(self, block: Block) -> Value:
-        """Return the value of a variable. Its other default is an expression, also in JSON."""
-        other = self.probed(block)
-        return super().variable(block if other is block else other._replace(spot=Spot("")))
-
-    def evaluate(self, value: Value, path: Path = (), bound: Bound = UNBOUND) -> Value:
-        """Evaluate a part of a block, in which the other value stands as a tree."""
-        if isinstance(value, Expression) or path and isinstance(value, COLLECTIONS) and not isinstance(value, Repeated):
-            return self.compute(tree_of(value), bound)  # the other rows of a table are shared
-        return super().evaluate(value, path, bound)
-
-    def compute_altered(self, node: Expression, bound: Bound) -> Value:
-        """Return another value than a literal or a reference has."""
-        return altered(self.evaluate(node.value, (), bound))
-
-    def sharing_key(self, node: Expression, bound: Bound) -> Hashable:
-        """Return all that decides a value. What others have made of a file is from the real one."""
-        inputs = inputs_of_tree(node.value if node.kind == "written" else node)
-        return None if self.edit.file and inputs and inputs.reads_files else super().sharing_key(node, bound)
-
-    def apply(self, name: str, values: list[Value]) -> Value:
-        """Call a function. file() reads the edited file without that edit."""
-        if name == "file" and self.edit.other_text and values and isinstance(values[0], str):
-            with suppress(NotComputed):
-                if self.inputs.files.path(values[0]) == self.edit.file:
-                    return self.edit.other_text()
-        return super().apply(name, values)
-
-
-@cached_by_files
-def reach_of(config: Config, nodes: frozenset[str]) -> set[str]:
-    """Return some nodes, and all that refers to them in any number of steps."""
-    return reachable(users_in(config), *nodes) | nodes
-
-
-@cached_for_one_command
-def way_to_objects(config: Config, nodes: frozenset[str]) -> set[str]:
-    """Return what ``reach_of`` does up to the first objects, with the modules around all of it.
-
-    If none of those objects differs, nothing behind them can.
-    """
-    found = reachable(users_in(config), *filterfalse(is_object_node, nodes),
-                      through=lambda node: not is_object_node(node)) | nodes
-    return found.union(*map(module_paths, found))
-
-
-def ends_of_edit(config: Config, edit: ValueEdit) -> list[str]:
-    """Return where an edit would show: in objects and providers, or else in outputs.
-
-    An output counts only then, since one that lists a whole table says nothing about its objects.
-    """
-    deps, causes = shared_graph(config)
-    is_handed_on = edit.other or edit.file
-    reached = (way_to_objects(config, edit.nodes) if is_handed_on else edit.nodes) & deps.keys()
-    objects = [node for node in reached
-               if node in causes.missing or "provider." in node or is_object_node(node)]
-    ends = objects or [node for node in reached if node.startswith("output.")]
-    return sorted(ends, key=lambda node: (node not in edit.nodes, deps[node].isdisjoint(edit.nodes),
-                                          node))  # the nearest is the likeliest to differ
-
-
-def sign_of_block(root: ModuleInstance, node: str) -> Value:
-    """Return a text that changes with the instances of a block and with their arguments."""
-    def sign() -> str:
-        return value_symbol([[str(address), open_switches(body), arguments_of(body)]
-                             for address, body in bodies_of(root, node).items()])
-    root.work.steps = max(root.work.steps, MAX_STEPS)
-    return value_or_unknown(node, sign)
-
-
-class EditProbe:
-    """Tells which edits a stack meets with some inputs, and where."""
-
-    def __init__(self, old: ModuleInstance, new: ModuleInstance) -> None:
-        self.sides = {is_new: TracingInstance(side.config, side.inputs)
-                      for is_new, side in ((False, old), (True, new))}
-        self.plain_sign = cache(sign_of_block)
-        self.met_rows: dict[Any, bool] = {}
-        self.compared = 0  # how many blocks it has evaluated anew
-
-    def root_for(self, edit: ValueEdit) -> ProbeInstance:
-        """Return the side that has an edit, with the other value in its place."""
-        plain = self.sides[edit.is_new]
-        unset = {edit.block.name: DROPPED} if edit.block and edit.is_input else {}
-        root = ProbeInstance(plain.config, with_values(plain.inputs, unset))
-        root.edit = edit
-        root.other = edit.other() if edit.other else None
-        root.reached = way_to_objects(plain.config, edit.nodes)
-        root.plain = plain
-        return root
-
-    def meets_row(self, row: ValueEdit) -> bool:
-        """Return whether anything may differ without a row. If not, none of its values is met."""
-        if (row.key, row.nodes) not in self.met_rows:
-            self.met_rows[row.key, row.nodes] = any(self.blocks_that_meet(row, if_unsure=True))
-        return self.met_rows[row.key, row.nodes]
-
-    def blocks_that_meet(self, edit: ValueEdit, if_unsure: bool = False,
-                         ends: Sequence[str] = ()) -> Iterator[str]:
-        """Yield the blocks that would differ with another value, perhaps only among some ``ends``."""
-        if edit.row and not self.meets_row(edit.row):
-            return
-        plain = self.sides[edit.is_new]
-        root = self.root_for(edit) if edit.other or edit.file else None
-        for node in ends or ends_of_edit(plain.config, edit):
-            if not root:
-                yield from [node] if bodies_of(plain, node) else []
-                continue
-            self.compared += 1
-            signs = self.plain_sign(plain, node), sign_of_block(root, node)
-            if signs[0] != signs[1] if is_known([*signs]) else if_unsure:
-                yield node
 
 
 # === RACES ============================================================================
@@ -33322,7 +32879,7 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
 #   compared_stack      loads both revisions of one stack, and compares each of its runs
 #   compare_run         makes the Forecast of one run, and lists what that leaves unchecked
 #   with_other_ways     compares again with other values of the variables; each is a "trial"
-#   ledger_of           accounts for each changed file, and adds what is unchecked between stacks
+#   Bookkeeper.ledger   accounts for each changed file, with what is unchecked in and between stacks
 #   Scales.weighed      follows an unchecked part to the resources that it puts at risk
 #   with_comments_read  adds the findings, and lets ignore comments accept those and the risks
 #   Verdict.word        in SHOW: a finding fails, else a Stake that nobody accepts is a risk
@@ -33740,6 +33297,11 @@ class RunListing:
         pairs = pairs + [self.pairing.paired(stack) for stack in revisions.replaced
                          if stack not in (each.stack for each in pairs)]
         self.runs = [run for pair in pairs for run in self.runs_of(pair)]
+
+    @cached_property
+    def stacks(self) -> tuple[str, ...]:
+        """The directories of all that the new revision may run."""
+        return tuple(each.stack for each in self.pairing.pairs if not each.is_removed)
 
     @cached_for_one_command
     def environments(self, pair: StackPair) -> StackEnvironments:
@@ -35055,31 +34617,16 @@ def dormant_changes(loader: SideLoader, run: Run, sides: Sides, touches: list[To
 # ``Assumption`` lists them all. The forecast itself sees what breaks those about one object.
 
 
-def assumptions_in_stack(loader: SideLoader, outcomes: Sequence[Outcome],
-                         listed: StackEnvironments) -> Iterator[NotCompared]:
-    """Yield what the change breaks of the assumptions about one stack, and its idle settings."""
-    for outcome in outcomes:
-        forecast = outcome.forecast
-        run = outcome.run
-        if not (forecast and forecast.new.config.sources) or run.pair.is_possible:
-            continue
-        if run.environment.new in listed.now:
-            yield from idle_settings(loader, run, forecast.new.config)
-        if forecast.old.config.sources:
-            yield from partial_downloads(forecast.old.config)
-            yield from other_role_of_unit(loader, run)
-
-
-def partial_downloads(config: Config) -> Iterator[NotCompared]:
+def partial_downloads(loader: SideLoader, run: Run, forecast: Forecast) -> Iterator[NotCompared]:
     """Yield each remote module of an old revision that the real tools would have refused."""
-    for scope in scopes_in(config):
+    for scope in scopes_in(forecast.old.config):
         call = scope.call
-        if call and not str(call.body.get("source")).startswith("."):
-            names = [path[0] for path, _, _ in undeclared_arguments(call, scope.config)]
-            if names:
-                yield Assumption.WHOLE_DOWNLOAD.broken(
-                    scope.prefix.removesuffix("."), f"Its files have no variable {some(names, 3)}",
-                    "Fetch it again, and check that its source names the right folder and version.")
+        if not call or str(call.body.get("source")).startswith("."):
+            continue
+        if names := [path[0] for path, _, _ in undeclared_arguments(call, scope.config)]:
+            yield Assumption.WHOLE_DOWNLOAD.broken(
+                scope.prefix.removesuffix("."), f"Its files have no variable {some(names, 3)}",
+                "Fetch it again, and check that its source names the right folder and version.")
 
 
 def account_of_unit(unit: Unit | None) -> str:
@@ -35087,17 +34634,18 @@ def account_of_unit(unit: Unit | None) -> str:
     return value_symbol(account_of_role(unmarked(unit and unit.setting("", "iam_role"))))
 
 
-def other_role_of_unit(loader: SideLoader, run: Run) -> Iterator[NotCompared]:
+def other_role_of_unit(loader: SideLoader, run: Run, forecast: Forecast) -> Iterator[NotCompared]:
     """Yield an open part if Terragrunt assumes a role in another account."""
-    if len({*map(account_of_unit, loader.units_in(run.environment))}) > 1:
+    if forecast.old.config.sources and len({*map(account_of_unit, loader.units_in(run.environment))}) > 1:
         part = Assumption.SAME_ACCOUNT.broken("", "Its iam_role changes")
         yield part.supposing(("", ("provider.aws",)))
 
 
-def idle_settings(loader: SideLoader, run: Run, config: Config) -> Iterator[NotCompared]:
+def idle_settings(loader: SideLoader, run: Run, forecast: Forecast) -> Iterator[NotCompared]:
     """Yield each value of an environment of the settings that has no effect, as it was meant to."""
-    new = loader.revisions.new
-    environment = run.environment.latest
+    new, config, environment = loader.revisions.new, forecast.new.config, run.environment.latest
+    if run.environment.new not in loader.observer.listing.environments(run.pair).now:
+        return
 
     def part(name: str, why: str, fix: str) -> NotCompared:
         return NotCompared(OpenKind.INPUTS, environment.block,
@@ -35139,6 +34687,11 @@ def is_used_in_environment(side: Snapshot, label: str, variable: str) -> bool:
                     not unit.module or any(variable in each.settings.text for each in unit.files)):
                 return True
     return False
+
+
+# What a run can leave unchecked for its whole stack. Its trials are not asked.
+STACK_SOURCES: list[Callable[[SideLoader, Run, Forecast], Iterator[NotCompared]]] = [
+    idle_settings, partial_downloads, other_role_of_unit]
 
 
 # --- one stack in two revisions -------------------------------------------------------
@@ -35549,7 +35102,9 @@ def compared_stack(loader: SideLoader, runs: Mapping[Run, list[Touch]],
                 plain = loader.as_fetched(base)
                 obstacle = obstacle_of(loader, plain, base)
                 outcomes = [] if obstacle else outcomes
-            parts += assumptions_in_stack(loader, outcomes, listed)
+            for outcome, source in product(outcomes, STACK_SOURCES):
+                if outcome.forecast and outcome.run.new and not loader.pair.is_possible:
+                    parts += source(loader, outcome.run, outcome.forecast)
     except RefusedInputs as error:
         obstacle = NotCompared(OpenKind.INVALID, "", f"{error}")
         errors = error.errors
@@ -35859,7 +35414,8 @@ PIPELINE_FILES = lazy_pattern(
     r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z")
 NEVER_RUN = lazy_pattern(
     r"\.(txt|mdx|html?|svg|log|patch|diff|hcl|tfstate|backup)\Z|_test\.\w+\Z|/test_[^/]*\Z|/\.pre-commit")
-MAY_PASS_VARIABLE = r"TF_VAR_|[^a-z]-var([^a-z]|$)|\.tfvars|dflook/|-backend-config"  # for git grep too
+WORDS_THAT_PASS_VALUES = "TF_VAR_", "-var", ".tfvars", "dflook/", "-backend-config"
+MAY_PASS_VARIABLE = lazy_pattern(r"TF_VAR_|-var\b(?<!\w-var)|\.tfvars|dflook/|-backend-config")
 HANDED_VARIABLE = lazy_pattern(r"\bTF_VAR_([\w-]+)|(?<!\w)-var[= ]+[\"'\\]*([\w-]+)=")
 SHELL_WORD = r"[\"']?((?:\$\{\{[^}]*\}\}|[^\s\"'])+)"
 ANY_VARIABLE, CHOSEN_FILE, WORKSPACE_NAME = "TF_VAR_*", "-var-file", "TF_WORKSPACE"
@@ -35932,7 +35488,7 @@ def is_pipeline_file(folder: str, name: str) -> bool:
 @cached_for_one_command
 def files_found_by_git(top: str) -> set[str]:
     """Return the files of a work tree that may pass a variable. git reads them faster than we do."""
-    names = git_answer(top, "grep", "-lzIE", "--untracked", "-e", MAY_PASS_VARIABLE)
+    names = git_answer(top, "grep", "-lzIF", "--untracked", *(f"-e{each}" for each in WORDS_THAT_PASS_VALUES))
     return {path_in(top, name) for name in names.split("\0")}
 
 
@@ -35977,7 +35533,7 @@ def pipeline_files(side: Snapshot) -> dict[str, str | None]:
             except OSError:
                 texts.update({path: None} if is_sure else {})
                 continue
-            if is_sure or re.search(MAY_PASS_VARIABLE, text) and not EXAMPLES.search(folder):
+            if is_sure or MAY_PASS_VARIABLE.search(text) and not EXAMPLES.search(folder):
                 texts[path] = text
     return texts
 
@@ -36253,7 +35809,7 @@ def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[Pipeline
             found.append(PipelineLine(ANY_VARIABLE, "", path))
         elif SAMPLE_FILE.search(path) or side.is_skipped(path) or only_checks(path, text.lower()):
             continue
-        elif re.search(MAY_PASS_VARIABLE, text) or (
+        elif MAY_PASS_VARIABLE.search(text) or (
                 with_feeders and path not in scripts_apart_from_terraform(side)):
             found += [each._replace(file=path) for each in lines_in_file(side, path, text)]
     return grouped(found, lambda each: each.name)
@@ -36515,16 +36071,12 @@ def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotC
 # stage is "dev" by default, and the row of "prod" changes  ->  NotCompared(OpenKind.ASSUMPTION, ...)
 #
 # That an edit shows nowhere is no evidence that it is safe. One of these has to hold:
-# 1. A run meets it, in this stack or in another. Then its forecast tells what the edit does.
+# 1. A run meets it, in this stack or in another. ``MetEdits.explain`` tells that from the values.
 # 2. It would reach no object and no output, whatever values the variables of its stack had.
 # 3. The environments were declared before the change, or the command line chooses one.
 # Any other is open, and is weighed by a run in which those variables may have any value.
 
 MOST_CHOICES = 20  # how many values of variables with a default are tried for one run
-MOST_PROBED_EDITS = 300  # in one stack; further edits count as if no run had met them
-
-
-MOST_EDITS_BEHIND_A_STAKE = 20  # that are tried one by one, if a run has that stake already
 
 
 class TrialFate(Enum):
@@ -36548,13 +36100,11 @@ class OtherWay(NamedTuple):
     wanted: tuple[WantedInput, ...] = ()
     blocks: AbstractSet[str] | None = None  # those about which it tells something, if not all
     outcome: Outcome | None = None  # its comparison, if that has been made already
-    untraced: AbstractSet[str] = frozenset()  # further blocks, for which it only has stakes
-    place: str = ""  # the lines of the edits that only it meets
     setters: Mapping[str, Setter] = {}  # by the name of the variable
 
     def counts_for(self, node: str) -> bool:
         """Return whether what it does to a block or an output is a part of the answer."""
-        return self.blocks is None or node in self.blocks or node in self.untraced
+        return self.blocks is None or node in self.blocks
 
 
 @cached_for_one_command
@@ -36610,67 +36160,140 @@ def causes_of_losses(outcome: Outcome) -> Iterator[tuple[str, str]]:
         yield change.block, value_symbol(values)
 
 
-def changed_texts(outcome: Outcome, forecast: Forecast) -> dict[str, tuple[str, str]]:
-    """Return both sides of each changed data file that a run reads as a text, or names."""
-    revisions = outcome.run.revisions
-    read = {*map(os.path.basename, forecast.new.inputs.files.texts)}
-    found = {}
-    for file, access, *_ in outcome.touches:
-        is_read = access is Access.FUNCTION and os.path.basename(file) in read
-        if is_read or access is Access.MENTION and any(
-                os.path.basename(file) in text for text in forecast.new.config.sources.values()):
-            with suppress(OSError):  # a file that comes or goes shows in what reads it
-                found[file] = (decoded_text(revisions.old.disk.read(revisions.in_old(file))),
-                               decoded_text(revisions.new.disk.read(file)))
-    return found
+# The value of these depends on each of their inputs, so a run with any values meets an edit in them.
+PLAIN_OPERATIONS = {"outside", "template", "convert", "format", "join", "lower", "upper", "trimspace",
+                    "tostring", "jsonencode", "toset", "length", "concat", "merge", "id", "!",
+                    "each.key", "each.value", "count.index", "loop.value"}
+INSTANCES = "count or for_each"  # it is compared like an argument
 
 
-class EditLedger:
-    """Knows the edited values of a change, and whether any run meets them."""
+class ValueEdit(NamedTuple):
+    """The smallest part in which an old and a new value differ."""
+
+    was: Value
+    becomes: Value
+    is_behind_choice: bool  # whether it is in a row, a branch or a function that may pass it over
+
+
+def chooses_nothing(value: Unknown, in_run: Document) -> bool:
+    """Return whether no input of an operation can go unused. ``in_run`` has the values of the variables."""
+    if index := inputs_as(IndexInputs, value):
+        return is_known(index.key)
+    if operation_of(value) in ("==", "!="):  # stage != "dev" speaks of no other stage
+        return any(is_known(each) and each in in_run.values() for each in value.recipe.inputs)
+    return operation_of(value) in PLAIN_OPERATIONS or not unknown_parts(value)
+
+
+def edits_in_value(was: Value, becomes: Value, in_run: Document) -> Iterator[ValueEdit]:
+    """Yield the parts in which two values differ, also inside what makes an unknown one."""
+    pending: list[tuple[Value, Value, Path, bool]] = [(was, becomes, (), False)]
+    for *pair, path, is_hidden in pending:  # the list grows in the loop
+        old, new = (unmarked(computed_part(each) if isinstance(each, partial) else each) for each in pair)
+        # 1. A variable equals its value in the run. A new attribute is told with its own resource.
+        then, now = (in_run.get(each.origin.name, each) if operation_of(each) == "outside" else each
+                     for each in (old, new))
+        is_set_off = inputs_as(NewAttributeInputs, new)
+        if is_set_off or part_symbol(then, path) == part_symbol(now, path):
+            continue
+        parts = [each.recipe.inputs if isinstance(each, Unknown) else each for each in (old, new)]
+        is_alike = operation_of(old) == operation_of(new) != "outside" and all(
+            isinstance(each, (list, tuple)) for each in parts) and len(parts[0]) == len(parts[1])
+        # 2. Of a map, only the key that is read counts.
+        if isinstance(old, dict) and isinstance(new, dict):
+            keys = path[:1] if path and isinstance(path[0], str) else {**old, **new}
+            pending += [(old.get(key), new.get(key), path[1:], is_hidden) for key in keys]
+        # 3. The same operation differs in its inputs.
+        elif is_alike and value_symbol([*parts[0]]) != value_symbol([*parts[1]]):
+            is_hidden |= isinstance(old, Unknown) and not chooses_nothing(old, in_run)
+            index = inputs_as(IndexInputs, old)
+            paths = [(index.key if isinstance(index.key, str) else Within.EACH, *path)] if index else []
+            pending += [(then, now, own or (), is_hidden)
+                        for then, now, own in itertools.zip_longest(*parts, paths)]
+        # 4. What is written anew may hide something in a choice that only one side has.
+        else:
+            then, now = ({value_symbol(each) for each in every_unknown_in(side)
+                          if not chooses_nothing(each, in_run)} for side in (old, new))
+            yield ValueEdit(old, new, is_hidden or then != now)
+
+
+def every_unknown_in(values: Value) -> list[Unknown]:
+    """Return the unknown values in a value, and those that they are made of."""
+    found = dict.fromkeys(unknowns_in(values))
+    pending = [*found]
+    for value in pending:  # the list grows in the loop
+        pending += (more := [each for each in unknown_parts(value) if each not in found])
+        found.update(dict.fromkeys(more))
+    return pending
+
+
+def changed_values(outcome: Outcome) -> Iterator[tuple[str, str, Value, Value]]:
+    """Yield each block and argument that decides a change of a run, with its old and new value."""
+    forecast = outcome.forecast
+    assert forecast
+    for change in outcome.own_plan.changes:
+        if change.action in (Action.CREATE, Action.DELETE, Action.FORGET):
+            bodies = forecast.objects.get(change.previous or change.address), term_of(forecast.new, change.address)
+            then, now = (open_switches(body) if body else None for body in bodies)
+            yield change.block, INSTANCES, then, now
+        yield from ((change.block, each.path[0], each.was, each.becomes) for each in change.differences
+                    if each.weight == change.differences[0].weight or not outcome.run.trial)
+    for name in outcome.outputs:
+        was, becomes = forecast.both_values(f"output.{name}")
+        yield f"output.{name}", "value", was, becomes
+
+
+def written_block(forecast: Forecast, node: str) -> tuple[str, str]:
+    """Return the file and the address in its module of a block, which are the same in each stack."""
+    for root in (forecast.new, forecast.old):
+        if block := shared_graph(root.config)[1].block_of(node):
+            return path_in(forecast.new.inputs.files.directory, block.spot.file), block.address
+    return "", node
+
+
+@cached_for_one_command
+def variables_in_run(run: Forecast) -> Document:
+    """Map the address of each variable to its value in a run, if that is known."""
+    values = {each.address: wholly_unmarked(side.value_of(each))
+              for side in (run.old, run.new) for each in side.config.of_kind("variable")}
+    return {address: value for address, value in values.items() if is_known(value)}
+
+
+class MetEdits:
+    """Knows the changes that the runs of all stacks show, and so which edits they meet."""
 
     def __init__(self, outcomes: Iterable[Outcome]) -> None:
-        self.outcomes = list(outcomes)
-        self.met: set[tuple[Any, ...]] = set()  # the keys of the edits
-        self.asked: Counter[tuple[Any, ...]] = Counter()  # how many runs were asked for each
-        self.found: dict[Run, dict[tuple[Any, ...], list[ValueEdit]]] = {}
-        self.weighed: dict[Any, Run] = {}
-        self.probe = cache(lambda forecast: EditProbe(forecast.old, forecast.new))
+        self.unread = [each for each in outcomes if each.has_both_sides]
+        self.shown: dict[tuple[tuple[str, str], str], set[tuple[str, str]]] = {}
+        self.tried: set[Hashable] = set()  # the stacks, each with all its values in a trial
 
-    def edits_of(self, outcome: Outcome) -> dict[tuple[Any, ...], list[ValueEdit]]:
-        """Return the edits of a run by their keys. One in a module is there for each call."""
-        forecast = outcome.forecast
-        if outcome.run not in self.found:
-            edits = value_edits(forecast, changed_texts(outcome, forecast)) if (
-                forecast and outcome.has_both_sides) else ()
-            distinct = {(each.key, each.nodes): each for each in edits}
-            self.found[outcome.run] = grouped(distinct.values(), lambda each: each.key)
-        return self.found[outcome.run]
+    def values_shown(self, forecast: Forecast, node: str, argument: str) -> set[tuple[str, str]]:
+        """Return symbols of the old and the new values that any run has for an argument."""
+        while self.unread:
+            outcome = self.unread.pop()
+            assert outcome.forecast
+            for block, name, was, becomes in changed_values(outcome):
+                self.shown.setdefault((written_block(outcome.forecast, block), name), set()).add(
+                    (value_symbol(was), value_symbol(becomes)))
+        return self.shown.get((written_block(forecast, node), argument), set())
 
-    def meets(self, outcome: Outcome, key: tuple[Any, ...]) -> bool:
-        """Return whether one run meets an edit."""
-        return any(any(self.probe(outcome.forecast).blocks_that_meet(edit))
-                   for edit in self.edits_of(outcome).get(key, ()))
+    def explain(self, run: Forecast, node: str, argument: str, was: Value, becomes: Value) -> bool:
+        """Return whether the known runs tell what a difference in the trial of one of them does.
 
-    def is_first(self, outcome: Outcome, free: Document) -> bool:
-        """Return False if another run of the stack was the same once some variables are free."""
-        assert outcome.forecast
-        sides = outcome.forecast.old, outcome.forecast.new
-        values = [free.get(block.name) or side.value_of(block)
-                  for side in sides for block in side.config.of_kind("variable")]
-        key = (outcome.run.pair, outcome.run.latest.unit, sides[1].inputs.workspace,
-               tuple(map(input_symbol, values)), frozenset(self.edits_of(outcome)))
-        return self.weighed.setdefault(key, outcome.run) == outcome.run
-
-    def is_met(self, key: tuple[Any, ...], likeliest: Outcome) -> bool:
-        """Return whether any run so far meets an edit."""
-        if key not in self.met:
-            others = (each for each in islice(self.outcomes, self.asked[key], None)
-                      if each.run != likeliest.run)
-            first = [] if self.asked[key] else [likeliest]
-            if any(self.meets(each, key) for each in itertools.chain(first, others)):
-                self.met.add(key)
-            self.asked[key] = len(self.outcomes)
-        return key in self.met
+        1. A run shows a change of the argument, and nothing else can hide behind that change.
+        2. Or the block is there and stays as it is, and the edit only uses the variables in another way.
+        """
+        edits = [*edits_in_value(was, becomes, variables_in_run(run))]
+        is_there = node.startswith("output.") or any((node, is_open) in run.old_keys for is_open in (True, False))
+        if (argument,) in REASON_OF_PATH or is_there and not edits:
+            return True
+        hidden = [each for each in edits if each.is_behind_choice]
+        if shown := self.values_shown(run, node, argument):
+            is_single = len(edits) == 1 and (argument == INSTANCES or is_known([edits[0].was, edits[0].becomes]))
+            are_all_seen = len(edits) <= len(shown) and all(any(
+                is_known(each.becomes) and f"{each.was}" in old and f"{each.becomes}" in new
+                for old, new in shown) for each in hidden)
+            return not hidden or is_single or are_all_seen or (value_symbol(was), value_symbol(becomes)) in shown
+        return is_there and not (hidden or any(is_known([each.was, each.becomes]) for each in edits))
 
 
 def free_variables(outcome: Outcome, forecast: Forecast) -> Document:
@@ -36699,81 +36322,13 @@ def free_variables(outcome: Outcome, forecast: Forecast) -> Document:
     return found
 
 
-class UnmetEdits:
-    """Finds the edits that would do more than any run shows, if the variables had other values."""
-
-    def __init__(self, outcome: Outcome, ledger: EditLedger) -> None:
-        assert outcome.forecast
-        self.outcome = outcome
-        self.forecast = outcome.forecast
-        self.sides = self.forecast.old, self.forecast.new
-        self.ledger = ledger
-        self.free = free_variables(outcome, self.forecast)
-
-    def reach(self, edit: ValueEdit, nodes: Iterable[str]) -> set[str]:
-        """Return all that may change with some nodes, also under the names that moves give it."""
-        config = self.sides[edit.is_new].config
-        found = reach_of(config, frozenset(nodes))
-        if any("provider." in node for node in found):
-            found = {*shared_graph(config)[0]}
-        moves = self.forecast.moves
-        return found | {moved_block(node, moves) for node in found} if moves else found
-
-    def needs_trial(self) -> bool:
-        """Return False if the run itself meets each edit, and that costs less to see than a trial."""
-        ledger = self.ledger
-        if not (self.free and ledger.is_first(self.outcome, self.free)):
-            return False
-        old, new = (side.config for side in self.sides)
-        there = {*blocks_with_objects(old), *(end.block for end in self.forecast.arrivals),
-                 *(each.address for each in new.of_kind("output"))}
-        for key, edits in ledger.edits_of(self.outcome).items():
-            reaches_only_new = all(there.isdisjoint(self.reach(each, each.nodes)) for each in edits)
-            if key in ledger.met or reaches_only_new:
-                continue
-            is_costly = ledger.probe(self.forecast).compared * 2 > len(there)
-            if is_costly or not ledger.meets(self.outcome, key):
-                return True
-            ledger.met.add(key)
-        return False
-
-    @cached_property
-    def probe(self) -> EditProbe:
-        """Tells where an edit shows if the variables may have any value."""
-        return EditProbe(*(ModuleInstance(side.config, with_values(side.inputs, self.free))
-                           for side in self.sides))
-
-    def explained_by(self, edit: ValueEdit, news: set[str], is_probed: bool) -> set[str]:
-        """Return those of the ``news`` of the trial that an edit may cause."""
-        outputs = {node for node in self.reach(edit, edit.nodes) & news if node.startswith("output.")}
-        ends = [node for node in ends_of_edit(self.sides[edit.is_new].config, edit)
-                if not news.isdisjoint(self.reach(edit, [node]))] + sorted(outputs)
-        if is_probed and ends:
-            ends = [*self.probe.blocks_that_meet(edit, True, ends)]
-        return self.reach(edit, ends) & news
-
-    def causes_of(self, news: set[str]) -> dict[str, set[str]]:
-        """Map the place of each edit that no run meets to what it explains of the trial."""
-        found: dict[str, set[str]] = {}
-        for number, (key, edits) in enumerate(self.ledger.edits_of(self.outcome).items()):
-            is_probed = number < MOST_PROBED_EDITS
-            if not news or key in self.ledger.met:
-                continue
-            for edit in edits:
-                own = self.explained_by(edit, news, is_probed)
-                if own and not (is_probed and self.ledger.is_met(key, self.outcome)):
-                    found.setdefault(edit.place, set()).update(own)
-                    news = news - own
-        return found
-
-
 class RunToVary(NamedTuple):
     """A run that has both sides, with all that a source of trials may ask."""
 
     stack: ComparedStack
     outcome: Outcome
     forecast: Forecast
-    ledger: EditLedger
+    met: MetEdits
     shown: AbstractSet[FateOfBlock]  # by the runs of the stack, and by its trials so far
 
     @property
@@ -36784,26 +36339,27 @@ class RunToVary(NamedTuple):
 
 
 def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
-    """Yield the run that weighs the edits which no other run meets."""
-    stack, outcome, forecast, ledger, shown = run
+    """Yield the run with all free variables unknown, for the blocks that no known run explains."""
+    stack, outcome, forecast, met, _ = run
     is_settled = stack.listed.then or stack.listed.is_chosen or stack.is_reusable
-    if is_settled or not (forecast.affected and run.is_telling):
+    free = {} if is_settled or not run.is_telling else free_variables(outcome, forecast)
+    sides = forecast.old, forecast.new
+    nodes = frozenset(f"var.{name}" for name in free)
+    if all(forecast.affected.isdisjoint(reach_of(side.config, nodes)) for side in sides):
         return
-    edits = UnmetEdits(outcome, ledger)
-    if not edits.needs_trial():
+    values = [input_symbol(free.get(block.name) or side.value_of(block))
+              for side in sides for block in side.config.of_kind("variable")]
+    key = stack.pair, outcome.run.latest.unit, forecast.new.inputs.workspace, tuple(values)
+    if key in met.tried:  # another run of the stack was the same once these variables are free
         return
-    free = OtherValues(edits.free)
-    trial = tried(stack.loader, outcome, free)
-    news = {block for block, fate in fates_in(trial) if (block, fate) not in shown}
-    news |= {f"output.{name}" for name in trial.outputs - outcome.outputs}
-    # A loss or an output that another run shows does not speak for one that an unmet edit causes.
-    # But the check stops for it anyway, so among many edits we do not search for that one.
-    known = {*trial.stakes, *(f"output.{name}" for name in trial.outputs)} - news
-    untraced = known if len(ledger.edits_of(outcome)) > MOST_EDITS_BEHIND_A_STAKE else set()
-    causes = edits.causes_of(news | known - untraced)
-    if causes or untraced:
-        yield OtherWay(TrialName(TrialKind.EDITS), free, blocks=set().union(*causes.values()),
-                       outcome=trial, untraced=untraced, place=some([*causes], 2))
+    met.tried.add(key)
+    trial = tried(stack.loader, outcome, OtherValues(free))
+    changed = [*changed_values(trial)]
+    nodes = frozenset(node for node, name, was, becomes in changed
+                      if not met.explain(forecast, node, name, was, becomes))
+    behind = set().union(*(reach_of(side.config, nodes) for side in sides))
+    if blocks := behind & {*trial.stakes, *(node for node, *_ in changed)}:
+        yield OtherWay(TrialName(TrialKind.EDITS), OtherValues(free), blocks=blocks, outcome=trial)
 
 
 def trials_of_choices(run: RunToVary) -> Iterator[OtherWay]:
@@ -36887,6 +36443,16 @@ def variables_behind(way: OtherWay, trial: Outcome, block: str) -> list[str]:
     return [name for name in reaching if f"var.{name}" in roots] or reaching or names
 
 
+@cached_for_one_command
+def lines_of_edits(forecast: Forecast) -> dict[str, str]:
+    """Map each block that a trial destroys to the file and the line of the edit behind that, or of itself."""
+    again = forecast.made_again([forecast.old.inputs, forecast.new.inputs])
+    way = WayBack(again.plan(), planned_configuration(again.new.config, again.tool), again.old.config)
+    found = {without_keys(each.address): each.edited_at for each in told_changes(way, with_all_causes=False)}
+    blocks = {node: shared_graph(again.old.config)[1].block_of(node) for node in found}
+    return {node: found[node] or again.old.config.line_of(block.spot) for node, block in blocks.items() if block}
+
+
 def part_of_trial(way: OtherWay, trial: Outcome, block: str, fate: str) -> NotCompared:
     """Return the open part for a block that changes only in another way to run its stack."""
     names = variables_behind(way, trial, block)
@@ -36903,7 +36469,8 @@ def part_of_trial(way: OtherWay, trial: Outcome, block: str, fate: str) -> NotCo
     cause = f": {edited[0]} changes" if edited else ""
     wanted = way.wanted or tuple(WantedInput(f"TF_VAR_{name}") for name in names if name in way.setters)
     kind = OpenKind.INPUTS if way.name.kind is TrialKind.SWITCHES else OpenKind.ASSUMPTION
-    place = f" ({way.place})" if way.place else ""
+    line = way.name.kind is TrialKind.EDITS and lines_of_edits(trial.forecast).get(block)
+    place = f" ({line})" if line else ""
     return NotCompared(kind, block, f"It {fate} {condition}{cause}{place}.", wanted=wanted,
                        is_for_other_values=True)
 
@@ -36922,7 +36489,8 @@ def news_of_trial(way: OtherWay, trial: Outcome, shown: set[FateOfBlock]) -> Ite
     news = {block: fate for block, fate in fates if (block, fate) not in shown}
     # So is a loss that another row or an unmet edit decides, even if a run loses the same block.
     if not way.setters:
-        again = trial.own_losses if way.blocks is None else trial.losers & way.blocks
+        again = trial.own_losses if way.blocks is None else {
+            block for block in way.blocks & stakes.keys() if stakes[block].harm is not Harm.PLAN_MAY_FAIL}
         news.update(dict.fromkeys(again, TrialFate.LOST))
     shown.update(each for each in fates if each[0] in news)
     wanted = {each.address: each.wanted for each in trial.not_compared}
@@ -36951,18 +36519,17 @@ def is_impossible(way: OtherWay, trial: Outcome) -> bool:
         is_refused(forecast.old, f"var.{name}") for name in way.trial.values))
 
 
-def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
+def with_other_ways(stack: ComparedStack, met: MetEdits) -> ComparedStack:
     """Return a stack with what the change would do besides, if it were run with other values.
 
-    The ``ledger`` knows which edited values show in some run, so that the rest can get a trial. A trial
-    tells only news: fates of blocks that are not ``shown`` yet, and causes of losses not ``known`` yet.
+    A trial tells only news: fates of blocks that are not ``shown`` yet, and causes of losses not ``known`` yet.
     """
     shown = {each for outcome in stack.telling_outcomes for each in fates_in(outcome)}
     shown |= {(error.address, TrialFate.FAILED) for each in stack.outcomes if each.forecast
               for error in errors_of_forecast(each.forecast)}
     found = {id(each): each for each in stack.outcomes}
     known = cache(lambda: {cause for each in stack.telling_outcomes for cause in causes_of_losses(each)})
-    runs = [RunToVary(stack, each, each.forecast, ledger, shown) for each in stack.outcomes
+    runs = [RunToVary(stack, each, each.forecast, met, shown) for each in stack.outcomes
             if each.forecast and each.has_both_sides]
     for source, run in product(TRIAL_SOURCES, runs):
         outcome = run.outcome
@@ -36988,7 +36555,7 @@ def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
                         stakes=stakes_of_trial(way, trial), outputs=frozenset(outputs)))))
                 # One that speaks for all blocks can meet edits, like a run.
                 if way.name.kind in (TrialKind.SWITCHES, TrialKind.CHOICE):
-                    ledger.outcomes.append(trial)
+                    met.unread.append(trial)
         except ConfigError as error:  # a limit is reached
             part = NotCompared(OpenKind.UNREADABLE, "", f"{error}")
             own = own._replace(not_compared=[*own.not_compared, part])
@@ -37000,7 +36567,7 @@ def with_other_ways(stack: ComparedStack, ledger: EditLedger) -> ComparedStack:
 # the output "subnet" of net has changed, and app reads it  ->  NotCompared(OpenKind.OUTPUT, ...)
 
 
-def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iterator[NotCompared]:
+def lacking_variables(listing: RunListing, stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
     """Yield each run that the change leaves without a value for a required variable."""
     runs = [(stack, each, each.change.old, each.change.config) for stack in stacks
             for each in stack.outcomes if each.change and each.change.old]
@@ -37017,7 +36584,7 @@ def lacking_variables(stacks: Collection[ComparedStack], binder: Binder) -> Iter
         # A value may come from outside, unless the old run needed none from there, or other runs
         # get this one from their files.
         if not old.sources or gets_values_from_outside(old) or stack.is_reusable:
-            files = binder.files_of(run.pair.stack, run.pair.former)
+            files = listing.binder.files_of(run.pair.stack, run.pair.former)
             lacking &= supplied[new.inputs.files.directory] | variables_of(files)
         lacking = {name for name in lacking
                    if not pipeline_lines(stack.snapshot, run.pair.stack, f"TF_VAR_{name}")}
@@ -37121,18 +36688,16 @@ def outputs_owed_by(revisions: Revisions, stack: ComparedStack, outcomes: list[O
     return found
 
 
-def owed_outputs(revisions: Revisions, stacks: Collection[ComparedStack],
-                 readers: Iterable[str]) -> Iterator[NotCompared]:
+def owed_outputs(listing: RunListing, stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
     """Yield each stack whose outputs change while another may read them."""
-    new = revisions.new
+    new, readers = listing.revisions.new, listing.stacks
     changed = [(stack, outcomes) for stack in stacks
                if (outcomes := [each for each in stack.outcomes if each.outputs])]
     if not changed:
         return
-    readers = tuple(readers)
     blocks = readers_of(new, {stack.name: stack.pair.stack for stack, _ in changed}, readers)
     for stack, outcomes in changed:
-        seen, supposed, stakes = outputs_owed_by(revisions, stack, outcomes,
+        seen, supposed, stakes = outputs_owed_by(listing.revisions, stack, outcomes,
                                                  blocks.get(stack.name, {}))
         if users := sorted(name for name, names in seen.items() if names):
             files = files_behind([touch for each in outcomes for touch in each.touches])
@@ -37563,7 +37128,7 @@ def broken_lookups(listing: RunListing, stack: str, forecast: Forecast,
             yield NotCompared(OpenKind.UNREADABLE, "", reason, MEND_FIRST, new.name(reader))
 
 
-def lookups_of_changes(listing: RunListing, stacks: Iterable[ComparedStack]) -> Iterator[NotCompared]:
+def lookups_of_changes(listing: RunListing, stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
     """Yield the lookups that the runs of some stacks break, each with the files behind that."""
     runs = ((stack, each) for stack in stacks for each in stack.outcomes if each.run.new)
     for stack, outcome in runs:
@@ -37581,6 +37146,11 @@ def lookups_of_changes(listing: RunListing, stacks: Iterable[ComparedStack]) -> 
                                         environment, values and values.facts])
                         ground = Ground(symbol, stack.causes_of(outcome, change.block))
                         yield part._replace(files=files, grounds=(ground,))
+
+
+# All that a change can leave unchecked between stacks, in the order of a report.
+BETWEEN_SOURCES: list[Callable[[RunListing, Collection[ComparedStack]], Iterator[NotCompared]]] = [
+    lacking_variables, owed_outputs, lookups_of_changes]
 
 
 # --- weighing what is open --------------------------------------------------------------
@@ -37662,7 +37232,6 @@ class Scales:
         self.new = listing.revisions.new
         self.compared = {each.pair.stack: each for each in stacks}
         self.downloads = downloads
-        self.readers = tuple(each.stack for each in listing.pairing.pairs if not each.is_removed)
         self.worst_cases: dict[tuple[str, frozenset[Path]], tuple[list[Stake], WorstCase | None]] = {}
 
     def weighed(self, part: NotCompared) -> NotCompared:
@@ -37677,7 +37246,7 @@ class Scales:
     @cached_property
     def directories(self) -> dict[str, str]:
         """Maps the name of each stack to its directory."""
-        return {self.new.name(stack): stack for stack in self.readers}
+        return {self.new.name(stack): stack for stack in self.listing.stacks}
 
     @cached_for_one_command
     def has_no_objects(self, stack: str) -> bool:
@@ -37778,7 +37347,7 @@ class Scales:
         """Yield what the outputs that a worst case changes do to their readers."""
         outputs = {*changed_outputs(worst.forecast, worst.plan)}
         name = self.new.name(stack)
-        readers = readers_of(self.new, {name: stack}, self.readers) if outputs else {}
+        readers = readers_of(self.new, {name: stack}, self.listing.stacks) if outputs else {}
         for reader, blocks in readers.get(name, {}).items():
             taken = outputs & outputs_read(self.new, reader, blocks, outputs)
             yield from other_outputs(stack, [worst.forecast], reader, blocks, taken)
@@ -38337,7 +37906,9 @@ def comparison_of(revisions: Revisions, downloads: Downloads | None,
         stacks, own = ({place: stack for place, stack in each.items() if stack.outcomes}
                        for each in (stacks, own))
     # 4. Account for every changed file.
-    ledger = ledger_of(listing, {**stacks, **own}.values(), left_to_others, downloads)
+    every = {**stacks, **own}.values()
+    parts = [*advised_parts(every), *(part for source in BETWEEN_SOURCES for part in source(listing, every))]
+    ledger = Bookkeeper(Scales(listing, every, downloads), every).ledger(parts, left_to_others)
     telling = {place: each for place, each in stacks.items()
                if each.forecasts or not each.pair.is_possible}
     return Comparison(observer, telling, ledger,
@@ -38368,12 +37939,12 @@ def compared_stacks(observer: Observer, downloads: Downloads | None,
     share is told only for the first. The other runs still tell which edits are met.
     """
     stacks = stacks_as_they_are_run(observer, downloads)
-    ledger = EditLedger(each for stack in stacks for each in stack.telling_outcomes)
+    met = MetEdits(each for stack in stacks for each in stack.telling_outcomes)
     if environment:
         choice = choice_in_change(observer.revisions, downloads, environment)
         stacks = [stack.only_in(choice) for stack in stacks]
     return {each.pair.stack: each
-            for each in without_called_modules([with_other_ways(stack, ledger) for stack in stacks])}
+            for each in without_called_modules([with_other_ways(stack, met) for stack in stacks])}
 
 
 def without_called_modules(stacks: list[ComparedStack]) -> list[ComparedStack]:
@@ -38400,12 +37971,9 @@ def without_called_modules(stacks: list[ComparedStack]) -> list[ComparedStack]:
 
 
 def written_blocks_at_risk(stack: ComparedStack) -> set[tuple[str, str]]:
-    """Return the file and the address in its module of each old block that a stack may lose."""
+    """Return the file and the address in its module of each block that a stack may lose."""
     ways = [way for each in stack.outcomes for way in (each, *dict(each.trials).values())]
-    blocks = [(way.forecast.old, shared_graph(way.forecast.old.config)[1].block_of(node))
-              for way in ways if way.forecast for node in way.stakes]
-    return {(path_in(root.inputs.files.directory, block.spot.file), block.address)
-            for root, block in blocks if block}
+    return {written_block(way.forecast, node) for way in ways if way.forecast for node in way.stakes}
 
 
 @cached_for_one_command
@@ -38482,17 +38050,6 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
             yield part._replace(fix=fixes[stack], wanted=()) if has_blocks else part
 
 
-def ledger_of(listing: RunListing, stacks: Collection[ComparedStack],
-              left_to_others: Collection[str], downloads: Downloads | None) -> Ledger:
-    """Return the account of each changed file, with all that is open in and between some stacks."""
-    scales = Scales(listing, stacks, downloads)
-    parts = [*advised_parts(stacks),
-             *lacking_variables(stacks, listing.binder),
-             *owed_outputs(listing.revisions, stacks, scales.readers),
-             *lookups_of_changes(listing, stacks)]
-    return Bookkeeper(scales, stacks).ledger(parts, left_to_others)
-
-
 def inputs_used(change: Comparison) -> InputsUsed:
     """Return what a comparison went by, besides the files of the stacks."""
     stacks = change.stacks.values()
@@ -38527,6 +38084,18 @@ def new_problems_between(change: Revisions) -> list[Diagnostic]:
 # A unit whose module we lack gets another input  ->  Ground(that edit, without its layout)
 #
 # Where no forecast tells what decides, any edit of the files behind a risk may.
+
+
+MOST_COMPARED_LINES = 20_000  # in a longer file, all that has changed counts as one edit
+
+
+def hunks_between(old: list[str], new: list[str]) -> list[tuple[int, int, int, int]]:
+    """Return each stretch in which two lists of lines differ, with its start and end in both."""
+    import difflib
+    if len(old) + len(new) > MOST_COMPARED_LINES:
+        return [(0, len(old), 0, len(new))]
+    steps = difflib.SequenceMatcher(None, old, new).get_opcodes()
+    return [step[1:] for step in steps if step[0] != "equal"]
 
 
 def lines_with_their_places(disk: Disk, path: str) -> list[str]:
