@@ -34100,11 +34100,11 @@ def without_one_sided(reads: list[set[PathRead]], sides: Sides) -> list[set[Path
 class TrialKind(Enum):
     """Which variables get other values in a trial."""
 
+    PIPELINE = "those that a pipeline sets, which probably has another state"
+    CALLER = "those of a reusable module"
     SWITCHES = "those that are off by default"
     CHOICE = "one that chooses a row or a branch"
-    CALLER = "those of a reusable module"
     EDITS = "all that could keep an edit from showing"
-    PIPELINE = "those that a pipeline sets, which probably has another state"
 
 
 class TrialName(NamedTuple):
@@ -35933,7 +35933,6 @@ def setter_of(binder: Binder, side: RunSide, config: Config, variable: Block) ->
     return None
 
 
-@cached_for_one_command
 def setters_in(binder: Binder, run: Run, forecast: Forecast) -> list[dict[str, Setter]]:
     """Return who can set each variable of the old and the new side of a run, as before the change.
 
@@ -36105,15 +36104,6 @@ class OtherWay(NamedTuple):
     def counts_for(self, node: str) -> bool:
         """Return whether what it does to a block or an output is a part of the answer."""
         return self.blocks is None or node in self.blocks
-
-
-@cached_for_one_command
-def defaults_that_matter(forecast: Forecast) -> dict[str, Block]:
-    """Return the variables that keep their defaults and may meet the edit, by their address."""
-    needed_by = users_in(forecast.old.config)
-    kept = {each.address: each for each in left_at_default(forecast.new)}
-    return {each.address: kept[each.address] for each in left_at_default(forecast.old)
-            if each.address in kept and reachable(needed_by, each.address) & forecast.affected}
 
 
 @cached_for_one_command
@@ -36364,8 +36354,11 @@ def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
 
 def trials_of_choices(run: RunToVary) -> Iterator[OtherWay]:
     """Yield a run for each value that the files know for a text, if that decides a change."""
-    defaults = {name: each for name, each in defaults_that_matter(run.forecast).items()
-                if isinstance(each.body["default"], str)}
+    old, new = run.forecast.old, run.forecast.new
+    had = {each.address for each in left_at_default(old)}
+    defaults = {each.address: each for each in left_at_default(new)
+                if each.address in had and isinstance(each.body["default"], str)
+                and reachable(users_in(old.config), each.address) & run.forecast.affected}
     if not defaults or run.stack.pair.is_possible:
         return
     opened = any_values(defaults.values())
@@ -36396,39 +36389,29 @@ def trials_of_choices(run: RunToVary) -> Iterator[OtherWay]:
                        f"in one of over {MOST_CHOICES} choices, which are too many to try")
 
 
-def trial_of_setters(run: RunToVary, *kinds: TrialKind) -> Iterator[OtherWay]:
-    """Yield the run in which each variable with some kind of setter is unknown, if that tells more."""
+def trial_of_setters(run: RunToVary) -> Iterator[OtherWay]:
+    """Yield the run in which each variable that somebody can set is unknown, if that tells more."""
     stack, outcome, forecast, *_ = run
     roots = forecast.old, forecast.new
-    sides = [{name: setter for name, setter in side.items() if setter.kind in kinds}
-             for side in setters_in(stack.loader.observer.binder, outcome.run, forecast)]
     # A variable without any value is unknown in the run itself.
     lacking = [variables_without_value(each.config) for each in roots]
-    sides = [{name: side[name] for name in side if name not in lacking[0] & lacking[1]} for side in sides]
-    overridden = [(root, name) for root, side, own in zip(roots, sides, lacking)
-                  for name in side if name not in own]
-    meets_edit = any(not forecast.affected.isdisjoint(reach_of(root.config, frozenset([f"var.{name}"])))
-                     for root, name in overridden)
-    if run.is_telling and (sides[0].keys() != sides[1].keys() or meets_edit or overridden and outcome.stakes):
-        setters = {**sides[0], **sides[1]}
-        old, new = ({name: setter.value_of(name) for name, setter in side.items()} for side in sides)
-        kind = next(each for each in kinds if any(each is own.kind for own in setters.values()))
+    then, now = ({name: side[name] for name in side if name not in lacking[0] & lacking[1]}
+                 for side in setters_in(stack.loader.observer.binder, outcome.run, forecast))
+    overridden = [frozenset(f"var.{name}" for name in side.keys() - own)
+                  for side, own in zip((then, now), lacking)]
+    meets_edit = any(not forecast.affected.isdisjoint(reach_of(root.config, nodes))
+                     for root, nodes in zip(roots, overridden))
+    may_tell_more = then.keys() != now.keys() or meets_edit or any(overridden) and outcome.stakes
+    if may_tell_more and run.is_telling:
+        setters = then | now
+        kind = min((each.kind for each in setters.values()), key=[*TrialKind].index)
+        old, new = ({name: side[name].value_of(name) for name in side} for side in (then, now))
         yield OtherWay(TrialName(kind), OtherValues(new, old), setters=setters)
-
-
-def trial_of_switches(run: RunToVary) -> Iterator[OtherWay]:
-    """Yield the run with all switches turned on, if a stack gets values from outside."""
-    return trial_of_setters(run, TrialKind.SWITCHES)
-
-
-def trial_of_pipeline_and_callers(run: RunToVary) -> Iterator[OtherWay]:
-    """Yield the run in which the pipeline and the callers of a module set what they can."""
-    return trial_of_setters(run, TrialKind.PIPELINE, TrialKind.CALLER)
 
 
 # The sharpest comes first, as a loss is told for the first trial that shows it.
 TRIAL_SOURCES: list[Callable[[RunToVary], Iterator[OtherWay]]] = [
-    trial_of_switches, trials_of_choices, trial_of_unmet_edits, trial_of_pipeline_and_callers]
+    trials_of_choices, trial_of_unmet_edits, trial_of_setters]
 
 
 def variables_behind(way: OtherWay, trial: Outcome, block: str) -> list[str]:
@@ -36460,19 +36443,19 @@ def part_of_trial(way: OtherWay, trial: Outcome, block: str, fate: str) -> NotCo
     lines = [line for name in names if name in way.setters for line in way.setters[name].lines]
     revisions = trial.run.revisions
     files = {revisions.new.name(revisions.in_new(revisions.old, each.file)) for each in lines}
-    condition = way.condition or {
-        TrialKind.SWITCHES: f"if {which} is set, since the stack gets values from outside",
-        TrialKind.EDITS: f"if {which} has another value"}.get(way.name.kind) or (
-        f"if {some(sorted(files), 2) or 'a caller'} sets {which}")
+    who = some(sorted(files), 2) or ("a caller" if way.name.kind is TrialKind.CALLER else "")
+    condition = way.condition or (f"if {who} sets {which}" if who else f"if {which} has another value")
     edited = [each.differences[0].path[0] for each in trial.own_plan.changes
               if each.block == block and each.differences]
     cause = f": {edited[0]} changes" if edited else ""
-    wanted = way.wanted or tuple(WantedInput(f"TF_VAR_{name}") for name in names if name in way.setters)
-    kind = OpenKind.INPUTS if way.name.kind is TrialKind.SWITCHES else OpenKind.ASSUMPTION
+    wanted = way.wanted or tuple(WantedInput(f"TF_VAR_{name}") for name in names if way.setters)
     line = way.name.kind is TrialKind.EDITS and lines_of_edits(trial.forecast).get(block)
     place = f" ({line})" if line else ""
-    return NotCompared(kind, block, f"It {fate} {condition}{cause}{place}.", wanted=wanted,
-                       is_for_other_values=True)
+    old = trial.forecast.old
+    is_switch = not (who or way.condition) and gets_values_from_outside(old.config) and any(
+        is_off(each) for each in left_at_default(root_instance(old.config)) if each.name in names)
+    return NotCompared(OpenKind.INPUTS if is_switch else OpenKind.ASSUMPTION, block,
+                       f"It {fate} {condition}{cause}{place}.", wanted=wanted, is_for_other_values=True)
 
 
 def stakes_of_trial(way: OtherWay, trial: Outcome) -> dict[str, Stake]:
@@ -36553,8 +36536,8 @@ def with_other_ways(stack: ComparedStack, met: MetEdits) -> ComparedStack:
                     shrunk_outputs=own.shrunk_outputs | outputs & trial.shrunk_outputs,
                     trials=(*own.trials, (way.name, trial._replace(
                         stakes=stakes_of_trial(way, trial), outputs=frozenset(outputs)))))
-                # One that speaks for all blocks can meet edits, like a run.
-                if way.name.kind in (TrialKind.SWITCHES, TrialKind.CHOICE):
+                # A choice meets edits, like a run.
+                if way.name.kind is TrialKind.CHOICE:
                     met.unread.append(trial)
         except ConfigError as error:  # a limit is reached
             part = NotCompared(OpenKind.UNREADABLE, "", f"{error}")

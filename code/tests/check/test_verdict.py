@@ -155,7 +155,6 @@ class NoChangeHasToBeShown(Edited):
         self.assertIn("aws_s3_bucket.a: It may be lost if a caller sets var.on: bucket changes.", self.left_out(text))
         text += ROOT_MODULE
         self.assertIn("It may be lost if var.on has another value: bucket changes (main.tf:6).", self.left_out(text))
-        self.assertIn("aws_s3_bucket.a: It may be lost if var.on is set", self.left_out(text + block('variable "env"')))
 
     def test_a_new_major_release_of_a_provider_is_named(self):
         def needs(version):
