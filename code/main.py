@@ -726,6 +726,7 @@ MAX_PACKED_TEXT = 256 << 20  # the same for the JSON or the text of a plan
 MAX_UNPACKED_PLAN = 1 << 30  # and for a saved plan, which holds its state about three times
 MAX_EXPLAINED = 256 << 20  # bytes in the input of explain
 MAX_PIPELINE_FILE = 16 << 20  # bytes in a workflow or a script
+MOST_LINES_OF_VALUE = 50  # in a workflow
 RECORDED_LIMIT = 1_000_000  # above this many dependencies, a state records only the direct ones
 MOST_COMPARED = 300  # above this many new objects of a type, only equal ones count as renamed
 MAX_ESCAPING = 4  # levels of escaping in a log, as when JSON is nested in a JSON string
@@ -29913,7 +29914,7 @@ OTHER_BACKEND_ARGUMENT = lazy_pattern(
     r"region|profile|acl|environment|snapshot|insecure"
     r"|\w*(crypt|lock|dynamodb|kms|role|credential|account|token|user|password|endpoint|retr)\w*"
     r"|(use|skip|force|client|access|secret|resource_group|subscription|tenant|workspace)_\w+")
-OF_ANOTHER_LANGUAGE = lazy_pattern(rf"{CONFIG_FILE}\Z|\.(py|rb|toml)\Z")  # these may parse all the same
+OF_ANOTHER_LANGUAGE = lazy_pattern(rf"{CONFIG_FILE}\Z|\.(py|rb|toml)\Z")
 MAX_BACKEND_FILE = 20_000  # bytes
 
 
@@ -30364,7 +30365,6 @@ class Snapshot:
         self.files = Config(self.outline.sources)  # the texts and the errors of all that was read
         self.files.problems = self.outline.problems
         self.files.home = self.top
-        self.successor: Snapshot | None = None  # the new side, if this is the old one of a comparison
         self.units: dict[str, Unit] = {}
 
     def __enter__(self) -> "Snapshot":
@@ -30629,7 +30629,7 @@ class StackLayout(NamedTuple):
     called: set[str]  # those that serve as a module
     samples: list[str]  # the names of what looks like a stack, but is called like something else
     variable_files: dict[str, list[str]]  # the .tfvars files of a directory and its subfolders
-    has_only_modules: bool = False  # whether it has no stack, so that its modules are listed instead
+    has_only_modules: bool = False  # whether it has no stack, so its modules are listed
 
 
 def layout_of(tree: Snapshot) -> StackLayout:
@@ -30668,9 +30668,7 @@ def layout_of(tree: Snapshot) -> StackLayout:
 
 def library_modules(tree: Snapshot, layout: StackLayout, plain: list[str]) -> list[str]:
     """Return the modules of a repository without stacks. A comparison takes only the uncalled ones."""
-    # In a comparison, a first stack must not make the modules of the old revision look removed.
-    judge = tree.successor or tree.whole
-    if judge is not tree and judge.layout.stacks and not judge.layout.has_only_modules:
+    if tree.whole is not tree and tree.whole.layout.stacks and not tree.whole.layout.has_only_modules:
         return []
     return [place for place in plain
             if tree.is_working(place) and not (tree.binding and place in layout.called)]
@@ -31755,7 +31753,7 @@ class Binder:
     def backend_arguments(self, path: str) -> list[Body]:
         """Return what a file of backend settings says about the state, before and after."""
         sides = (self.old.disk, self.in_old(path)), (self.new.disk, path)
-        is_event = path.endswith(".json") and TEST_FOLDERS.search(self.new.name(path))  # as S3 sends it
+        is_event = path.endswith(".json") and TEST_FOLDERS.search(self.new.name(path))  # of S3
         if is_event or not any(backend_arguments_in(*side) for side in sides):
             return [{}, {}]
         variables = {each for stack in self.stacks_near(path)
@@ -33215,7 +33213,7 @@ class StackPairing:
             needed & self.binder.keys_in(path) for path in self.binder.paths)
 
     def is_edited_module(self, place: str) -> bool:
-        """Return whether a directory is a reusable module, and a file of its module tree changes."""
+        """Return whether a directory is a reusable module whose module tree changes."""
         new = self.new
         return not is_example(new, place) and any(
             self.is_edited(each.directory) or each.directory in self.revisions.nearby
@@ -33659,9 +33657,8 @@ class BlockUses:
             if node.kind == "written":
                 parts = [*map(tree_of, [*node.value, *as_map(node.value).values()])]
             first = self.path_of(parts[0], bound) if parts else None
-            is_lookup = node.kind == "call" and node.value == "lookup" and len(parts) > 1
-            is_guard = node.kind == "conditional" or node.kind == "call" and (
-                node.value in ("try", "can", "lookup"))
+            is_lookup = node.value == "lookup" and len(parts) > 1
+            is_guard = node.kind == "conditional" or node.value in ("try", "can", "lookup")
             if is_guard and not with_guarded:
                 continue
             if (path := self.path_of(node, bound)) is not None:
@@ -33837,7 +33834,7 @@ def refused_defaults(config: Config) -> list[Block]:
 
 
 def variables_without_value(config: Config) -> set[str]:
-    """Return the variables of a run that nothing here gives a value, and that have no usable default."""
+    """Return the variables of a run that have neither a value nor a usable default."""
     inputs = config.inputs
     return set() if inputs.others else {each.name for each in refused_defaults(config)}.union(
         block.name for block in config.of_kind("variable")
@@ -33859,7 +33856,7 @@ class SideLoader:
 
     @cached_property
     def is_reusable(self) -> bool:
-        """Whether the stack is a reusable module. A change cannot end that by a block of its own."""
+        """Whether the stack is a reusable module. A change cannot end that itself."""
         stack, former, *_ = self.pair
         side = self.revisions.old if former else self.revisions.new
         return is_reusable_module(self.observer.binder, side, former or stack)
@@ -34987,7 +34984,7 @@ def outcomes_with_get_env(loader: SideLoader, runs: Mapping[Run, list[Touch]],
         for run, touches in chosen.items():
             yield from compared_runs(loader, run, touches, plain, listed.presence)
     units = [unit for unit in loader.units_in(AS_IT_IS) if unit]
-    is_open = loader.pair.former and not (loader.pair.is_removed or listed.then or listed.now)
+    is_open = loader.pair.former and not (loader.pair.is_removed or listed.then)
     if not (is_open and any("get_env" in file.settings.text
                             for unit in units for file in unit.every_file)):
         return compared(runs)
@@ -34996,11 +34993,13 @@ def outcomes_with_get_env(loader: SideLoader, runs: Mapping[Run, list[Touch]],
     # Where no name has a default, the plain run stands for any value already.
     any_run = loader.run_in(with_any_values_of(defaults))
     with_any = list(compared({any_run: []} if defaults else runs))
-    by_key = is_worth_each_key(with_any, plain) and runs_for_each_key(loader, runs, defaults)
+    declared = {run: runs[run] for run in runs if run.environment.is_declared}
+    inferred = {run: runs[run] for run in runs if run not in declared}
+    by_key = is_worth_each_key(with_any, plain) and runs_for_each_key(loader, inferred, defaults)
     if by_key:
         # If a key goes while another comes, it may be renamed, and then its objects go on.
         may_be_renamed = any(not run.new for run in by_key) and any(not run.old for run in by_key)
-        return itertools.chain(compared(by_key), with_any if may_be_renamed else ())
+        return itertools.chain(compared(declared | by_key), with_any if may_be_renamed else ())
     return itertools.chain(compared(runs) if defaults else (), with_any)
 
 
@@ -35150,7 +35149,6 @@ class ComparedStack:
         self.directory = self.snapshot.shown(self.new.inputs.files.directory)
         self.outcomes = outcomes
         self.parts = parts  # what is open for all its runs
-        self.is_reusable = loader.is_reusable
 
     @cached_property
     def forecasts(self) -> dict[str, AskedChange]:
@@ -35334,7 +35332,7 @@ class ComparedStack:
                   if each.body.keys() & {"backend", "cloud"}]
         return [(blocks[-1].spot if blocks else Spot(UNIT), Finding(
             "shared-state", "error", "", "",
-            Message(f"{self.name} has the same state as {some(others, 3)}",
+            Message(f"{'The root module' if self.name == '.' else self.name} has the same state as {some(others, 3)}",
                     "Each apply would destroy or replace what the other has made."),
             "Give it a state of its own, with another key or path in its backend."))]
 
@@ -35407,7 +35405,7 @@ def files_behind(touches: Sequence[Touch]) -> set[str]:
 # 1. ``trial_of_setters`` compares the old code with the new code, under the lines as they were.
 # 2. ``pipeline_edits`` compares the old lines with the new lines, under the new code.
 
-# A file that passes a variable is a pipeline file by its text. These may also just set a name for one.
+# Any file that passes a variable is a pipeline file. These may also just set a name for one.
 PIPELINE_FILES = lazy_pattern(
     r"(?i)/\.(github|circleci|buildkite|gitea|forgejo|gitlab|woodpecker|azuredevops)/|/\.?env(rc|\.[^/]*)?\Z"
     r"|\.(sh|bash|ps1|env|mk)\Z|/\.(drone|travis|woodpecker)\.ya?ml\Z|mise\.toml\Z|/\.?(ci|pipelines)/.*\.ya?ml\Z"
@@ -35487,7 +35485,7 @@ def is_pipeline_file(folder: str, name: str) -> bool:
 
 @cached_for_one_command
 def files_found_by_git(top: str) -> set[str]:
-    """Return the files of a work tree that may pass a variable. git reads them faster than we do."""
+    """Return the files of a work tree that may pass a variable. git finds them fastest."""
     names = git_answer(top, "grep", "-lzIF", "--untracked", *(f"-e{each}" for each in WORDS_THAT_PASS_VALUES))
     return {path_in(top, name) for name in names.split("\0")}
 
@@ -35658,7 +35656,7 @@ def with_depths(lines: Sequence[str], is_hcl: bool) -> Iterator[tuple[int, str]]
 
 def reach_of_lines(lines: Sequence[str]) -> list[range]:
     """Return for each line the step or the job to which it belongs, or else all lines."""
-    indents = {at: len(line) - len(line.lstrip()) for at, line in enumerate(lines) if line.strip()}
+    indents = {at: len(line) - len(line.lstrip()) for at, line in enumerate(lines)}
     # 1. The block of a line ends before the next line that is not indented further.
     ends = dict.fromkeys(indents, len(lines))
     parents: dict[int, int] = {}
@@ -35712,7 +35710,7 @@ class PipelineLine(NamedTuple):
     text: str
     file: str = ""
     is_option: bool = False  # whether it wins over every tfvars file, as -var does
-    stacks: frozenset[str] = frozenset()  # those in whose directories it plainly runs, if not in any
+    stacks: frozenset[str] = frozenset()  # those in which it plainly runs, if not in any
     is_in_matrix: bool = False
 
 
@@ -35743,8 +35741,8 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
         return
     passed_on = r"\b(\w+)=\"?\$[({]?\1[)}]?\"?(?!\S)"  # as in STAGE=$STAGE
     names = {*ASSIGNED_NAME.findall(re.sub(passed_on, "", HANDED_VARIABLE.sub("", line)))}
-    # 1. A default, a value and an item of a list belong to the key above them.
-    if keys and (names & {"default", "value"} or not names and line.startswith("- ")):
+    # 1. A default, a value, a folded text and an item of a list belong to the key above them.
+    if keys and (names & {"default", "value"} or not names and (line[0] == "-" or keys[-1].isupper())):
         names = {keys[-1]}
     # 2. Elsewhere in YAML, a key such as "stage" is a word of the CI system.
     if keys and HOLDING_NAMES.isdisjoint(keys):
@@ -35757,9 +35755,6 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
     values = re.split(r"[\[\],]", line.partition(":")[2] or line) if is_in_matrix else [line]
     for name, value in product(sorted(names), filter(str.strip, values)):
         yield PipelineLine(name, value.strip(" -"), is_in_matrix=is_in_matrix)
-
-
-MOST_LINES_OF_VALUE = 50  # in YAML
 
 
 def lines_in_file(side: Snapshot, path: str, text: str) -> Iterator[PipelineLine]:
@@ -35802,7 +35797,7 @@ def lines_in_file(side: Snapshot, path: str, text: str) -> Iterator[PipelineLine
 
 @cached_for_one_command
 def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[PipelineLine]]:
-    """Map each name that a pipeline sets to its lines, perhaps only in the files that pass variables."""
+    """Map each name that a pipeline sets to its lines. Feeders are in further files."""
     found = []
     for path, text in pipeline_files(side).items():
         if text is None:
@@ -35875,7 +35870,7 @@ def inputs_to_declare(stack: ComparedStack) -> Iterator[WantedInput]:
 
 
 # --- who can set a variable ---------------------------------------------------------------
-# var.stage has the default "dev", and a workflow has TF_VAR_stage  ->  Setter(TrialKind.PIPELINE, ...)
+# var.stage has the default "dev", and a workflow has TF_VAR_stage  ->  Setter(PIPELINE, ...)
 
 
 class Setter(NamedTuple):
@@ -35913,7 +35908,7 @@ def setter_of(binder: Binder, side: RunSide, config: Config, variable: Block) ->
     """Return who can set a variable of one side of a run. The first of these that fits holds.
 
     1. A declared environment sets it, or whoever runs the check. Then nobody else does.
-    2. A pipeline file sets it, or sets variables without naming them, and no tfvars file outranks that.
+    2. A pipeline file sets it, by name or not, and no tfvars file outranks that.
     3. The directory is a reusable module.
     4. It is off by default, in a stack that is seen to get values from outside the repository.
     """
@@ -35954,7 +35949,7 @@ def setters_in(binder: Binder, run: Run, forecast: Forecast) -> list[dict[str, S
 
 
 # --- edits of a pipeline ------------------------------------------------------------------
-# "stage: dev" becomes "stage: prod", and feeds TF_VAR_stage  ->  Assumption.SAME_PIPELINE.broken(...)
+# An edited "stage: dev" feeds TF_VAR_stage  ->  Assumption.SAME_PIPELINE.broken(...)
 
 
 class PipelineEdit(NamedTuple):
@@ -36005,9 +36000,8 @@ def edited_inputs(revisions: Revisions, stack: str) -> Iterator[tuple[str, Pipel
     def edits(name: str) -> list[PipelineEdit]:
         return edits_of_lines(revisions, pipeline_lines(old, former, name), pipeline_lines(new, stack, name))
 
-    def lines(*names: str) -> list[PipelineLine]:
-        return [line for name in names for side in ((old, former), (new, stack))
-                for line in pipeline_lines(*side, name)]
+    def lines(name: str) -> tuple[PipelineLine, ...]:
+        return pipeline_lines(old, former, name) + pipeline_lines(new, stack, name)
     unit = new.unit_in(stack)
     variables = [each.name for each in new.config_of(stack).of_kind("variable")
                  if each.address in old.config_of(former).blocks]
@@ -36015,17 +36009,16 @@ def edited_inputs(revisions: Revisions, stack: str) -> Iterator[tuple[str, Pipel
         variables = [name.removeprefix("TF_VAR_") for name in lines_by_name(old, False)
                      if name.startswith("TF_VAR_")]
     given = cache(lambda: new.given_inputs(stack).variables)
-    sets_any = bool(lines(ANY_VARIABLE))
+    unnamed = lines(ANY_VARIABLE)
     tfvars = [read_settings(new.disk, path).body for path in new.layout.variable_files.get(stack, ())]
     for name in variables:
-        names = [f"TF_VAR_{name}", ANY_VARIABLE]
-        found = [edit for each in names for edit in edits(each)]
+        found = edits(f"TF_VAR_{name}") + edits(ANY_VARIABLE)
         # Where we cannot see what feeds a variable, a name like its own probably does.
-        found += [edit for each in {name: 0, name.upper(): 0} for edit in edits(each) if sets_any
+        found += [edit for each in {name: 0, name.upper(): 0} for edit in edits(each) if unnamed
                   or REMOTE_PIPELINE.search(pipeline_texts(new).get(edit.file, ""))]
         for placeholder in ENVSUBST_NAME.findall(str([each.get(name) for each in tfvars])):
             yield from ((f"var.{name}", edit) for edit in edits(placeholder))
-        if found and not is_outranked(given().get(name), lines(*names)):
+        if found and not is_outranked(given().get(name), lines(f"TF_VAR_{name}") + unnamed):
             yield from ((f"var.{name}", edit) for edit in found)
     for file in unit.every_file if unit else ():
         for name in re.findall(r'get_env\(\s*"(\w+)"', file.settings.text):
@@ -36067,7 +36060,7 @@ def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotC
 
 
 # --- other ways to run a stack --------------------------------------------------------
-# stage is "dev" by default, and the row of "prod" changes  ->  NotCompared(OpenKind.ASSUMPTION, ...)
+# stage is "dev" by default, and the row of "prod" changes  ->  NotCompared(ASSUMPTION, ...)
 #
 # That an edit shows nowhere is no evidence that it is safe. One of these has to hold:
 # 1. A run meets it, in this stack or in another. ``MetEdits.explain`` tells that from the values.
@@ -36150,10 +36143,9 @@ def causes_of_losses(outcome: Outcome) -> Iterator[tuple[str, str]]:
         yield change.block, value_symbol(values)
 
 
-# The value of these depends on each of their inputs, so a run with any values meets an edit in them.
-PLAIN_OPERATIONS = {"outside", "template", "convert", "format", "join", "lower", "upper", "trimspace",
-                    "tostring", "jsonencode", "toset", "length", "concat", "merge", "id", "!",
-                    "each.key", "each.value", "count.index", "loop.value"}
+# These can pass over an input, so that no known run may meet an edit in it.
+CHOOSING_OPERATIONS = {"?", "lookup", "element", "contains", "try", "default", "merge", "for", "dynamic", "&&", "||"}
+CUTTING_FUNCTION = lazy_pattern(r"%.*|format|substr|replace|regex|slice|min|max|trim(prefix|suffix)")
 INSTANCES = "count or for_each"  # it is compared like an argument
 
 
@@ -36162,16 +36154,16 @@ class ValueEdit(NamedTuple):
 
     was: Value
     becomes: Value
-    is_behind_choice: bool  # whether it is in a row, a branch or a function that may pass it over
+    is_behind_choice: bool
 
 
-def chooses_nothing(value: Unknown, in_run: Document) -> bool:
-    """Return whether no input of an operation can go unused. ``in_run`` has the values of the variables."""
+def is_choice(value: Unknown, in_run: Document) -> bool:
+    """Return whether an operation chooses. ``in_run`` has the values that the variables have."""
     if index := inputs_as(IndexInputs, value):
-        return is_known(index.key)
+        return not is_known(index.key)
     if operation_of(value) in ("==", "!="):  # stage != "dev" speaks of no other stage
-        return any(is_known(each) and each in in_run.values() for each in value.recipe.inputs)
-    return operation_of(value) in PLAIN_OPERATIONS or not unknown_parts(value)
+        return not any(is_known(each) and each in in_run.values() for each in value.recipe.inputs)
+    return operation_of(value) in CHOOSING_OPERATIONS
 
 
 def edits_in_value(was: Value, becomes: Value, in_run: Document) -> Iterator[ValueEdit]:
@@ -36179,30 +36171,32 @@ def edits_in_value(was: Value, becomes: Value, in_run: Document) -> Iterator[Val
     pending: list[tuple[Value, Value, Path, bool]] = [(was, becomes, (), False)]
     for *pair, path, is_hidden in pending:  # the list grows in the loop
         old, new = (unmarked(computed_part(each) if isinstance(each, partial) else each) for each in pair)
-        # 1. A variable equals its value in the run. A new attribute is told with its own resource.
-        then, now = (in_run.get(each.origin.name, each) if operation_of(each) == "outside" else each
-                     for each in (old, new))
-        is_set_off = inputs_as(NewAttributeInputs, new)
-        if is_set_off or part_symbol(then, path) == part_symbol(now, path):
+        # 1. A literal may become a variable with its value. A new id is told with its own resource.
+        in_place = in_run.get(new.origin.name, new) if operation_of(new) == "outside" else new
+        attribute = inputs_as(NewAttributeInputs, new)
+        is_same = part_symbol(old, path) in (part_symbol(new, path), value_symbol(in_place))
+        if is_same or attribute and isinstance(old, Unknown):
             continue
         parts = [each.recipe.inputs if isinstance(each, Unknown) else each for each in (old, new)]
         is_alike = operation_of(old) == operation_of(new) != "outside" and all(
             isinstance(each, (list, tuple)) for each in parts) and len(parts[0]) == len(parts[1])
-        # 2. Of a map, only the key that is read counts.
+        # 2. Of a map, only the key that is read counts. No old run can have read a new one.
         if isinstance(old, dict) and isinstance(new, dict):
-            keys = path[:1] if path and isinstance(path[0], str) else {**old, **new}
+            keys = {**old, **new} if not path else path[:1] if isinstance(path[0], str) else old
             pending += [(old.get(key), new.get(key), path[1:], is_hidden) for key in keys]
         # 3. The same operation differs in its inputs.
         elif is_alike and value_symbol([*parts[0]]) != value_symbol([*parts[1]]):
-            is_hidden |= isinstance(old, Unknown) and not chooses_nothing(old, in_run)
+            is_hidden |= isinstance(old, Unknown) and is_choice(old, in_run)
             index = inputs_as(IndexInputs, old)
             paths = [(index.key if isinstance(index.key, str) else Within.EACH, *path)] if index else []
             pending += [(then, now, own or (), is_hidden)
                         for then, now, own in itertools.zip_longest(*parts, paths)]
         # 4. What is written anew may hide something in a choice that only one side has.
         else:
-            then, now = ({value_symbol(each) for each in every_unknown_in(side)
-                          if not chooses_nothing(each, in_run)} for side in (old, new))
+            is_rewritten = isinstance(old, Unknown) and isinstance(new, Unknown)
+            then, now = ({value_symbol(each) for each in every_unknown_in(side) if is_choice(each, in_run)
+                          or is_rewritten and CUTTING_FUNCTION.fullmatch(operation_of(each))}
+                         for side in (old, new))
             yield ValueEdit(old, new, is_hidden or then != now)
 
 
@@ -36216,24 +36210,34 @@ def every_unknown_in(values: Value) -> list[Unknown]:
     return pending
 
 
+def is_higher_count(was: Value, becomes: Value) -> bool:
+    """Return whether the same conditions lead to numbers that are no lower than before."""
+    then, now = (inputs_as(ConditionInputs, each) for each in (was, becomes))
+    if then and now and value_symbol(then.test) == value_symbol(now.test):
+        return is_higher_count(then.results, now.results)
+    if isinstance(was, list) and isinstance(becomes, list) and len(was) == len(becomes):
+        return all(map(is_higher_count, was, becomes))
+    return type(was) is type(becomes) is int and was <= becomes
+
+
 def changed_values(outcome: Outcome) -> Iterator[tuple[str, str, Value, Value]]:
     """Yield each block and argument that decides a change of a run, with its old and new value."""
     forecast = outcome.forecast
     assert forecast
     for change in outcome.own_plan.changes:
-        if change.action in (Action.CREATE, Action.DELETE, Action.FORGET):
+        if change.action in (Action.DELETE, Action.FORGET):
             bodies = forecast.objects.get(change.previous or change.address), term_of(forecast.new, change.address)
             then, now = (open_switches(body) if body else None for body in bodies)
-            yield change.block, INSTANCES, then, now
-        yield from ((change.block, each.path[0], each.was, each.becomes) for each in change.differences
-                    if each.weight == change.differences[0].weight or not outcome.run.trial)
+            if not (then and is_higher_count(then, now)):
+                yield change.block, INSTANCES, then, now
+        yield from ((change.block, each.path[0], each.was, each.becomes) for each in change.differences)
     for name in outcome.outputs:
         was, becomes = forecast.both_values(f"output.{name}")
         yield f"output.{name}", "value", was, becomes
 
 
 def written_block(forecast: Forecast, node: str) -> tuple[str, str]:
-    """Return the file and the address in its module of a block, which are the same in each stack."""
+    """Return the file of a block and its address there, which are the same in each stack."""
     for root in (forecast.new, forecast.old):
         if block := shared_graph(root.config)[1].block_of(node):
             return path_in(forecast.new.inputs.files.directory, block.spot.file), block.address
@@ -36253,37 +36257,48 @@ class MetEdits:
 
     def __init__(self, outcomes: Iterable[Outcome]) -> None:
         self.unread = [each for each in outcomes if each.has_both_sides]
-        self.shown: dict[tuple[tuple[str, str], str], set[tuple[str, str]]] = {}
+        self.shown: dict[tuple[tuple[str, str], str], list[tuple[Run, str, str, str]]] = {}
         self.tried: set[Hashable] = set()  # the stacks, each with all its values in a trial
 
-    def values_shown(self, forecast: Forecast, node: str, argument: str) -> set[tuple[str, str]]:
-        """Return symbols of the old and the new values that any run has for an argument."""
+    def changes_of(self, forecast: Forecast, node: str, argument: str) -> list[tuple[Run, str, str, str]]:
+        """Return each run that changes an argument, with the node and both symbols."""
         while self.unread:
             outcome = self.unread.pop()
             assert outcome.forecast
-            for block, name, was, becomes in changed_values(outcome):
-                self.shown.setdefault((written_block(outcome.forecast, block), name), set()).add(
-                    (value_symbol(was), value_symbol(becomes)))
-        return self.shown.get((written_block(forecast, node), argument), set())
+            for block, name, *values in changed_values(outcome):
+                self.shown.setdefault((written_block(outcome.forecast, block), name), []).append(
+                    (outcome.run, block, value_symbol(values[0]), value_symbol(values[1])))
+        return self.shown.get((written_block(forecast, node), argument), [])
 
-    def explain(self, run: Forecast, node: str, argument: str, was: Value, becomes: Value) -> bool:
-        """Return whether the known runs tell what a difference in the trial of one of them does.
+    def explain(self, outcome: Outcome, node: str, argument: str, was: Value, becomes: Value) -> bool:
+        """Return whether the known runs tell what each edit in a difference of a trial does.
 
-        1. A run shows a change of the argument, and nothing else can hide behind that change.
-        2. Or the block is there and stays as it is, and the edit only uses the variables in another way.
+        1. An edit behind a choice needs a run of its own that shows both its literals.
+        2. Any other is met if the stack changes this argument of the block.
+        3. If it does not, the block has to be there, and the edit may only use variables otherwise.
         """
-        edits = [*edits_in_value(was, becomes, variables_in_run(run))]
-        is_there = node.startswith("output.") or any((node, is_open) in run.old_keys for is_open in (True, False))
-        if (argument,) in REASON_OF_PATH or is_there and not edits:
+        forecast = outcome.forecast
+        assert forecast
+        shown = self.changes_of(forecast, node, argument)
+        edits = [*edits_in_value(was, becomes, variables_in_run(forecast))]
+        hidden = Counter((value_symbol(each.was), value_symbol(each.becomes))
+                         for each in edits if each.is_behind_choice)
+        own = {(old, new) for run, block, old, new in shown if (run.pair, block) == (outcome.run.pair, node)}
+        if (argument,) in REASON_OF_PATH or (value_symbol(was), value_symbol(becomes)) in own:
             return True
-        hidden = [each for each in edits if each.is_behind_choice]
-        if shown := self.values_shown(run, node, argument):
-            is_single = len(edits) == 1 and (argument == INSTANCES or is_known([edits[0].was, edits[0].becomes]))
-            are_all_seen = len(edits) <= len(shown) and all(any(
-                is_known(each.becomes) and f"{each.was}" in old and f"{each.becomes}" in new
-                for old, new in shown) for each in hidden)
-            return not hidden or is_single or are_all_seen or (value_symbol(was), value_symbol(becomes)) in shown
-        return is_there and not (hidden or any(is_known([each.was, each.becomes]) for each in edits))
+        for (then, now), times in hidden.items():
+            if len({run for run, _, old, new in shown if has_literal(old, then) and has_literal(new, now)}) < times:
+                return False
+        plain = [each for each in edits if not each.is_behind_choice]
+        is_there = node.startswith("output.") or not forecast.old_keys.isdisjoint([(node, True), (node, False)])
+        return bool(own or hidden and not plain) or is_there and not any(
+            is_known([each.was, each.becomes]) for each in plain)
+
+
+def has_literal(symbol: str, literal: str) -> bool:
+    """Return whether the symbol of a value has that of a literal in it, as whole words."""
+    boundary = r"(?:(?<![^\W_])|(?![^\W_]))"
+    return bool(re.search(boundary + re.escape(literal.strip("'")) + boundary, symbol))
 
 
 def free_variables(outcome: Outcome, forecast: Forecast) -> Document:
@@ -36331,7 +36346,7 @@ class RunToVary(NamedTuple):
 def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
     """Yield the run with all free variables unknown, for the blocks that no known run explains."""
     stack, outcome, forecast, met, _ = run
-    is_settled = stack.listed.then or stack.listed.is_chosen or stack.is_reusable
+    is_settled = stack.listed.then or stack.listed.is_chosen or stack.loader.is_reusable
     free = {} if is_settled or not run.is_telling else free_variables(outcome, forecast)
     sides = forecast.old, forecast.new
     nodes = frozenset(f"var.{name}" for name in free)
@@ -36345,8 +36360,8 @@ def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
     met.tried.add(key)
     trial = tried(stack.loader, outcome, OtherValues(free))
     changed = [*changed_values(trial)]
-    nodes = frozenset(node for node, name, was, becomes in changed
-                      if not met.explain(forecast, node, name, was, becomes))
+    nodes = frozenset(node for node, own in grouped(changed, operator.itemgetter(0)).items()
+                      if not all(met.explain(outcome, *each) for each in own))
     behind = set().union(*(reach_of(side.config, nodes) for side in sides))
     if blocks := behind & {*trial.stakes, *(node for node, *_ in changed)}:
         yield OtherWay(TrialName(TrialKind.EDITS), OtherValues(free), blocks=blocks, outcome=trial)
@@ -36428,12 +36443,14 @@ def variables_behind(way: OtherWay, trial: Outcome, block: str) -> list[str]:
 
 @cached_for_one_command
 def lines_of_edits(forecast: Forecast) -> dict[str, str]:
-    """Map each block that a trial destroys to the file and the line of the edit behind that, or of itself."""
+    """Map each block that a trial changes to the line of the edit behind that, or to its own."""
     again = forecast.made_again([forecast.old.inputs, forecast.new.inputs])
     way = WayBack(again.plan(), planned_configuration(again.new.config, again.tool), again.old.config)
     found = {without_keys(each.address): each.edited_at for each in told_changes(way, with_all_causes=False)}
-    blocks = {node: shared_graph(again.old.config)[1].block_of(node) for node in found}
-    return {node: found[node] or again.old.config.line_of(block.spot) for node, block in blocks.items() if block}
+    for side, node in product((again.new.config, again.old.config), found):
+        if block := shared_graph(side)[1].block_of(node):
+            found[node] = found[node] or side.line_of(block.spot)
+    return found
 
 
 def part_of_trial(way: OtherWay, trial: Outcome, block: str, fate: str) -> NotCompared:
@@ -36451,6 +36468,7 @@ def part_of_trial(way: OtherWay, trial: Outcome, block: str, fate: str) -> NotCo
     wanted = way.wanted or tuple(WantedInput(f"TF_VAR_{name}") for name in names if way.setters)
     line = way.name.kind is TrialKind.EDITS and lines_of_edits(trial.forecast).get(block)
     place = f" ({line})" if line else ""
+    assert trial.forecast
     old = trial.forecast.old
     is_switch = not (who or way.condition) and gets_values_from_outside(old.config) and any(
         is_off(each) for each in left_at_default(root_instance(old.config)) if each.name in names)
@@ -36505,7 +36523,7 @@ def is_impossible(way: OtherWay, trial: Outcome) -> bool:
 def with_other_ways(stack: ComparedStack, met: MetEdits) -> ComparedStack:
     """Return a stack with what the change would do besides, if it were run with other values.
 
-    A trial tells only news: fates of blocks that are not ``shown`` yet, and causes of losses not ``known`` yet.
+    A trial tells only fates of blocks not ``shown`` yet, and causes of losses not ``known`` yet.
     """
     shown = {each for outcome in stack.telling_outcomes for each in fates_in(outcome)}
     shown |= {(error.address, TrialFate.FAILED) for each in stack.outcomes if each.forecast
@@ -36566,7 +36584,7 @@ def lacking_variables(listing: RunListing, stacks: Collection[ComparedStack]) ->
             continue
         # A value may come from outside, unless the old run needed none from there, or other runs
         # get this one from their files.
-        if not old.sources or gets_values_from_outside(old) or stack.is_reusable:
+        if not old.sources or gets_values_from_outside(old) or stack.loader.is_reusable:
             files = listing.binder.files_of(run.pair.stack, run.pair.former)
             lacking &= supplied[new.inputs.files.directory] | variables_of(files)
         lacking = {name for name in lacking
@@ -37150,7 +37168,7 @@ def missing_paths(unit: Unit) -> list[str]:
     """Return the files that a unit includes and the local module that it names, if they are not there."""
     paths = [path_in(unit.directory, name) for name in unit.absent]
     source = unmarked(unit.setting("terraform", "source"))
-    if unit.is_here and isinstance(source, str) and is_local_source(source) and not unit.module:
+    if isinstance(source, str) and is_local_source(source) and not unit.module:
         paths.append(path_in(unit.directory, re.split(r"//|\?", source)[0]))
     return paths
 
@@ -37222,7 +37240,7 @@ class Scales:
         own = path_in(self.new.top, part.stack)
         behind = self.stakes_behind((stack or own, path) for stack, path in part.supposed)
         # Even a new stack can lose something if it gets the state of another.
-        stakes = [each for each in part.at_stake if not each.stack or part.kind is OpenKind.STATE
+        stakes = [each for each in part.at_stake if part.kind is OpenKind.STATE
                   or not self.has_no_objects(self.directories.get(each.stack, ""))]
         return part._replace(stakes=tuple(dict.fromkeys(stakes + behind)), supposed=())
 
@@ -37342,7 +37360,7 @@ class Scales:
 
     @cached_for_one_command
     def stakes_of_directory(self, place: str) -> tuple[Stake, ...] | None:
-        """Return what the edits of a directory could lose with any values, or None if we cannot tell."""
+        """Return what the edits of a directory could lose, or None if we cannot tell."""
         is_shown_off = "example" in self.new.name(place) and is_example(self.new, place)
         if is_shown_off or not self.new.has_files(place):
             return ()
@@ -37377,7 +37395,6 @@ class Driver(NamedTuple):
     files: str  # a pattern for their paths
 
 
-BY_HAND = "Choose it with -var-file. If it sets up a backend, check that by hand."
 DRIVERS = (
     Driver("Atmos", "atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
     Driver("Atmos", "rootfs/usr/local/etc/atmos/atmos.yaml", r"\.ya?ml(\.tmpl)?\Z"),
@@ -37492,7 +37509,7 @@ class Bookkeeper:
                                " submodule is not fetched.", 'Fetch it with "git submodule update'
                                ' --init", without a depth.')
         if self.may_move_a_state(path):
-            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", BY_HAND)
+            return NotCompared(OpenKind.STATE, name, "It may set up a backend.", "Check by hand which state it names.")
         if kind is FileKind.VARIABLES:
             return self.why_keys_are_open(path)
         if kind is FileKind.OF_DRIVER and (driver := self.driver_of(path)):
@@ -37664,9 +37681,8 @@ class Bookkeeper:
     def ledger(self, parts: Sequence[NotCompared], left_to_others: Collection[str]) -> Ledger:
         """Return the account of each changed file. ``parts`` is what the runs leave open."""
         new = self.new
-        unread = {path for path in self.revisions.changed if is_data_file(path)
-                  and not (path in self.readers or path in left_to_others or new.is_skipped(path))}
-        parts = [*parts, *self.driven_stacks(), *pipeline_edits(self.scales.listing, unread)]
+        own = {path for path in self.revisions.changed if not (path in left_to_others or new.is_skipped(path))}
+        parts = [*parts, *self.driven_stacks(), *pipeline_edits(self.scales.listing, own)]
         left_open = {path for part in parts for path in part.files}
         accounts = []
         for path in sorted(self.revisions.changed):
@@ -37851,7 +37867,6 @@ def revisions_of(old: Snapshot, new: Snapshot, downloads: Downloads | None) -> R
     binding = [old.own_settings, new.own_settings]
     old, new = (Snapshot(side.directory, side.options, side.disk, side.root, binding, downloads)
                 for side in (old, new))
-    old.successor = new
     new.check_settings()
     places_of_revisions().update([old.root, new.root])
     use_rows_of_both(old.own_settings.rows, new.own_settings.rows)
@@ -37935,28 +37950,23 @@ def without_called_modules(stacks: list[ComparedStack]) -> list[ComparedStack]:
 
     An applied stack always does. A reusable module does unless other callers can lose more.
     """
-    if not any(each.pair.is_module for each in stacks):
-        return stacks
     callers: dict[str, set[ComparedStack]] = {}
     for stack in stacks:
         for root in (each.forecast.old for each in stack.outcomes if each.forecast):
             for module in modules_of(scopes_in(root.config))[1:]:
                 callers.setdefault(path_in(root.inputs.files.directory, module.directory), set()).add(stack)
 
-    def is_applied_caller(stack: ComparedStack) -> bool:
-        return not (stack.is_reusable or is_example(stack.snapshot, stack.pair.stack))
+    def at_risk(own: Iterable[ComparedStack]) -> set[tuple[str, str]]:
+        runs = [outcome for stack in own for outcome in stack.outcomes]
+        runs += [trial for each in runs for _, trial in each.trials]
+        return {written_block(run.forecast, node) for run in runs if run.forecast for node in run.stakes}
 
     def is_told_by_callers(module: ComparedStack) -> bool:
         own = callers.get(module.pair.former, ()) if module.pair.is_module else ()
-        return bool(own) and (any(map(is_applied_caller, own)) or (
-            written_blocks_at_risk(module) <= set().union(*map(written_blocks_at_risk, own))))
+        if any(not (each.loader.is_reusable or is_example(each.snapshot, each.pair.stack)) for each in own):
+            return True
+        return bool(own) and at_risk([module]) <= at_risk(own)
     return [*filterfalse(is_told_by_callers, stacks)]
-
-
-def written_blocks_at_risk(stack: ComparedStack) -> set[tuple[str, str]]:
-    """Return the file and the address in its module of each block that a stack may lose."""
-    ways = [way for each in stack.outcomes for way in (each, *dict(each.trials).values())]
-    return {written_block(way.forecast, node) for way in ways if way.forecast for node in way.stakes}
 
 
 @cached_for_one_command
@@ -37994,7 +38004,7 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
     Stacks that lack the same inputs share their advice.
     """
     def wanted_by(stack: ComparedStack) -> list[WantedInput]:
-        asked = [each for part in stack.not_compared for each in part.wanted if not stack.is_reusable]
+        asked = [each for part in stack.not_compared for each in part.wanted if not stack.loader.is_reusable]
         wanted = [each for each in asked if not is_set_by_tfvars(each, stack)]
         # An environment settles only what it sets, so its block needs all that the pipeline sets.
         wanted += inputs_to_declare(stack) if asked else ()
@@ -38025,7 +38035,7 @@ def advised_parts(stacks: Collection[ComparedStack]) -> Iterator[NotCompared]:
             elif part.kind is OpenKind.UNKNOWN_TYPE and part.is_risk:
                 part = part._replace(fix=rows())
             asks_for_values = part.wanted or NOT_GIVEN in part.reason or part.is_for_other_values
-            if asks_for_values and stack.is_reusable:
+            if asks_for_values and stack.loader.is_reusable:
                 part = part._replace(reason=part.reason.replace(NOT_GIVEN, "its callers set"),
                                      fix=FOR_CALLERS, wanted=())
             # Two sets of blocks for one stack would declare its environments twice.
