@@ -35490,13 +35490,6 @@ def files_found_by_git(top: str) -> set[str]:
     return {path_in(top, name) for name in names.split("\0")}
 
 
-def may_pass_variable(disk: Disk, path: str) -> bool:
-    """Return False for a file that is not worth reading for what it passes to Terraform."""
-    if isinstance(disk, GitDisk) and not (path in disk.entries or path in files_found_by_git(disk.top)):
-        return False
-    return is_data_file(path) and not NEVER_RUN.search(path)
-
-
 def script_text(disk: Disk, path: str) -> str:
     """Return a file with its options spelled plainly, or "" if it is binary. Or raise OSError."""
     start = disk.read(path, 8000)  # git too calls a file binary if there is a zero among these
@@ -35515,16 +35508,18 @@ def pipeline_files(side: Snapshot) -> dict[str, str | None]:
 
     An unreadable one has None. A file that git ignores is none of them, because CI lacks it.
     """
-    whole = side.whole
+    whole, disk = side.whole, side.disk
+    found = {*files_found_by_git(disk.top), *disk.entries} if isinstance(disk, GitDisk) else None
     texts: dict[str, str | None] = {}
     for place, names in whole.listed.items():
         folder = whole.name(place)
         for name in names:
             is_sure = is_pipeline_file(folder, name)
             path = f"{place}/{name}"
-            if not (is_sure or may_pass_variable(whole.disk, path)) or DOCUMENTS.search(path):
+            if not is_sure and (found is not None and path not in found
+                                or NEVER_RUN.search(path) or not is_data_file(path)):
                 continue
-            if not whole.disk.is_file(path) or whole.disk.is_never_cloned(path):
+            if DOCUMENTS.search(path) or not disk.is_file(path) or disk.is_never_cloned(path):
                 continue
             try:
                 text = script_text(whole.disk, path)
@@ -35757,42 +35752,48 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
         yield PipelineLine(name, value.strip(" -"), is_in_matrix=is_in_matrix)
 
 
-def lines_in_file(side: Snapshot, path: str, text: str) -> Iterator[PipelineLine]:
-    """Yield each line of one pipeline file that sets a name before an apply."""
-    stacks = side.whole.layout.stacks
-    home = os.path.dirname(path)
-    is_local = home in stacks and not re.search(r"\.\.|-chdir|\b(cd|pushd) ", text)
+@cached_for_one_command  # both revisions have most of the texts
+def lines_in_text(text: str) -> list[PipelineLine]:
+    """Return each line that sets a name before an apply, with its directories as they are written."""
     applying = {*lines_that_may_apply(text)}
     lines = [line for line in text.splitlines() if line.strip()]
-    reaches = reach_of_lines(lines)
-
-    def stacks_in(directories: Iterable[str]) -> frozenset[str]:
-        places = frozenset(path_in(side.root, each) for each in directories)
-        are_known = all(each in stacks or is_example(side.whole, each) for each in places)
-        return places if are_known else frozenset()
-
-    @cache  # all lines of a script have the same reach
-    def stacks_of_block(reach: range) -> frozenset[str]:
-        if is_local:
-            return stacks_in(each for each in stacks if home != side.root and is_inside(each, home))
-        return stacks_in(directories_of_block(lines[reach.start:reach.stop]))
-
-    def is_deeper(line: str, other: str) -> bool:
-        return len(other) - len(other.lstrip()) > len(line) - len(line.lstrip(" -"))
+    reaches = cache(lambda: reach_of_lines(lines))
+    directories = cache(lambda reach: directories_of_block(lines[reach.start:reach.stop]))
+    found: list[PipelineLine] = []
     keys: list[tuple[int, str]] = []  # each with its depth
     for at, (depth, line) in enumerate(with_depths(lines, is_hcl=False)):
         line = line.strip()
         if line not in applying or line.startswith(("#", "//")) or "packer " in line:
             continue
         keys = [each for each in keys if each[0] < depth]
-        below = takewhile(partial(is_deeper, lines[at]), lines[at + 2:at + MOST_LINES_OF_VALUE])
-        following = " ".join(map(str.strip, [*lines[at + 1:at + 2], *below]))
-        for each in variables_in_line(line, following):
-            own = [] if is_local else directories_of_line(line)
-            yield each._replace(stacks=stacks_in(own) if own else stacks_of_block(reaches[at]))
-        yield from names_in_line(line, [key for _, key in keys])
+        if MAY_PASS_VARIABLE.search(line) or "workspace " in line:
+            indent = " " * (len(lines[at]) - len(lines[at].lstrip(" -")) + 1)
+            below = takewhile(operator.methodcaller("startswith", indent),
+                              lines[at + 2:at + MOST_LINES_OF_VALUE])
+            following = " ".join(map(str.strip, [*lines[at + 1:at + 2], *below]))
+            places = frozenset(directories_of_line(line) or directories(reaches()[at]))
+            found += [each._replace(stacks=places) for each in variables_in_line(line, following)]
+        found += names_in_line(line, [key for _, key in keys])
         if key := re.fullmatch(r"- name: *(\w+)|([\w-]+):( *[|>]-?)?", line):
             keys.append((depth, key[1] or key[2]))
+    return found
+
+
+@cached_for_one_command
+def lines_in_file(side: Snapshot, path: str, text: str) -> list[PipelineLine]:
+    """Return the lines of a pipeline file, each with the stacks in which it plainly runs."""
+    stacks = side.whole.layout.stacks
+    home = os.path.dirname(path)
+    is_local = home in stacks and not re.search(r"\.\.|-chdir|\b(cd|pushd) ", text)
+
+    @cache
+    def stacks_in(directories: frozenset[str]) -> frozenset[str]:
+        if is_local:
+            return frozenset(each for each in stacks if home != side.root and is_inside(each, home))
+        places = frozenset(path_in(side.root, each) for each in directories)
+        are_known = all(each in stacks or is_example(side.whole, each) for each in places)
+        return places if are_known else frozenset()
+    return [each._replace(file=path, stacks=stacks_in(each.stacks)) for each in lines_in_text(text)]
 
 
 @cached_for_one_command
@@ -35806,7 +35807,7 @@ def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[Pipeline
             continue
         elif MAY_PASS_VARIABLE.search(text) or (
                 with_feeders and path not in scripts_apart_from_terraform(side)):
-            found += [each._replace(file=path) for each in lines_in_file(side, path, text)]
+            found += lines_in_file(side, path, text)
     return grouped(found, lambda each: each.name)
 
 
