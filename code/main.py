@@ -33050,7 +33050,7 @@ def is_applied(binder: Binder, side: Snapshot, place: str) -> bool:
     has_provider = any("alias" not in each.body for each in config.of_kind("provider"))
     if has_provider and not (LIBRARY.search(side.whole.name(place)) or place in modules_with_examples(side)):
         return True
-    files = variable_files(side.disk, place)
+    files = [*filter(VARIABLE_FILE.fullmatch, variable_files(side.disk, place))]
     if place in side.stacks:
         stack = binder.revisions.in_new(side, place)
         former = binder.in_old(stack) if binder.old.has_files(binder.in_old(stack)) else ""
