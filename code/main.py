@@ -1068,6 +1068,11 @@ class Origin(NamedTuple):
         """The end of the sentence "It needs ..."."""
         return f"{self.name}{self.place and f' at {self.place}'}, which {self.reason}"
 
+    @property
+    def sentence(self) -> str:
+        """The same as a statement. The name of a function keeps its lower case."""
+        return re.sub(r"\A\w+ ", lambda word: word[0].title(), f"{self.name} {self.reason}.")
+
 
 NO_ORIGIN = Origin("a value")
 UNTIL_APPLY = "is unknown until apply"
@@ -7299,14 +7304,13 @@ class Evaluator:
         try:
             tree = template_tree(text)
         except SyntaxProblem:
-            raise self.faulty_template(text, "has a syntax error") from None
+            raise self.faulty_template(text, "{} has a syntax error") from None
         for lacking in references_in(tree, frozenset(variables)):
             if lacking.root != "function":
-                raise self.faulty_template(text, f'uses "{lacking.text}", but vars has no such key')
+                raise self.faulty_template(text, f'vars has no key "{lacking.text}", which {{}} uses')
             if self.has_more_functions:
                 raise NotComputed
-            raise self.faulty_template(text,
-                                       f"calls {lacking.text}(), but there is no such function")
+            raise self.faulty_template(text, f"{{}} calls the unknown function {lacking.text}()")
         return self.compute(tree, variables)
 
     # Earlier releases have offered these three to other programs.
@@ -7319,10 +7323,10 @@ class Evaluator:
         return UNKNOWN if rest else value
 
     def faulty_template(self, text: str, fault: str) -> InvalidValue:
-        """Return the error for a template that the real tools refuse too."""
+        """Return the error for a template that Terraform refuses. Its name goes into the {}."""
         error = InvalidValue("Unsuitable value", "a valid template is required")
         file = self.work.files.get(text)
-        error.origin = Origin(f"the template {file}", fault) if file else Origin(
+        error.origin = Origin("templatefile:", fault.replace("{}", file, 1)) if file else Origin(
             "a template", HAS_ERROR)  # the text may be a secret
         return error
 
@@ -12759,7 +12763,7 @@ class EngineModule(ModuleInstance):
             tree = tree_of(text)
             summary, detail, *_ = error.diagnostics[0]
             if error.origin:
-                detail = f"{error.origin.name} {error.origin.reason}"
+                detail = error.origin.sentence
             if error.node and error.node.text and error.node.text not in detail:
                 detail = f"In {shortened(' '.join(error.node.text.split()), MOST_SHOWN)}: {detail}"
             secrets = [leaf for leaf in leaves_of(self.values_used(tree, bound))
@@ -16797,6 +16801,7 @@ PLAN_ACTIONS = {0: "no-op", 1: "create", 2: "read", 3: "update", 5: "delete", 6:
                 7: "create, delete", 8: "forget"}
 TOFU_ACTIONS = {9: "open", 10: "forget, create"}
 TERRAFORM_ACTIONS = {9: "create, forget"}
+OTHER_KEYS = "other_keys"  # a forecast cannot tell whether objects of the block go, come, or both
 PLAN_REASONS = (  # the "action_reason" names, indexed by their numeric code in a plan file
     "", "replace_because_tainted", "replace_by_request", "replace_because_cannot_update",
     "delete_because_no_resource_config", "delete_because_wrong_repetition",
@@ -17015,7 +17020,7 @@ def notes_on(plan: RealPlan, of_order: bool = True, of_failure: bool = True) -> 
     actions = [f"{change.name} ({change.spelled})" for change in plan.changes
                if change.action is Action.UNDECIDED and not change.obstacle]
     reasons = [f"{change.name} ({change.reason})" for change in plan.changes
-               if change.reason not in PLAN_REASONS + TOFU_REASONS]
+               if change.reason not in (*PLAN_REASONS, *TOFU_REASONS, OTHER_KEYS)]
     flagged = some(sorted(plan.unsure_flags), 3)
     newer = ("minigraph does not know the {} of {}, so this report may be incomplete. A newer"
              " minigraph may know it.")
@@ -19429,7 +19434,6 @@ def replacement_reason(change: Planned) -> str:
 CHANGED_OUTSIDE = "was changed outside of Terraform and is set back"
 RETURNED, DOUBTED = "has a different result than before", "may have a different result than before"
 BLOCK_DELETED = "delete_because_no_resource_config"
-OTHER_KEYS = "other_keys"  # a forecast cannot tell whether objects of the block go, come, or both
 BLOCK_GONE = (BLOCK_DELETED, "delete_because_no_module", "delete_because_no_move_target")
 OUTCOMES = {  # any other change puts a new object in the place of an old one
     Action.UPDATE: "updates", Action.CREATE: "adds", Action.DELETE: "removes",
@@ -22542,7 +22546,10 @@ class ForecastInstance(ModuleInstance):
     def signs(self, block: Block, key: Value) -> list[Value]:
         """Return what shows a change of a whole object: outputs, or else its id and arguments."""
         if block.kind != "module":
-            return [self.attribute(block, key, "id"), self.arguments(block, key)]
+            supposed = sorted({path[1] for path in self.inputs.supposition.paths
+                               if path[1:] and path[0] == self.address(block, key).block})
+            return [self.attribute(block, key, "id"), self.arguments(block, key),
+                    *(self.attribute(block, key, name) for name in supposed)]
         inner = self.config.modules.get(block.address)
         names = [each.name for each in inner.of_kind("output")] if inner else ["id"]
         return [self.output(block, key, name) for name in sorted(names)]
@@ -23923,8 +23930,7 @@ def new_plan_errors(planned: PlannedForecast) -> Iterator[NotCompared]:
     for fault in new_faults(forecast):
         if fault.origin not in forecast.broken:
             blocks = [failing_block(block.address, block.spot.file) for block, _ in fault.places[:1]]
-            yield NotCompared(OpenKind.INVALID, "", f"It needs {fault.origin.told}.",
-                              failing_blocks=tuple(blocks))
+            yield NotCompared(OpenKind.INVALID, "", fault.origin.sentence, failing_blocks=tuple(blocks))
     for node in failing_conditions(forecast):
         file = cast(Block, shared_graph(forecast.new.config)[1].block_of(node)).spot.file
         yield NotCompared(OpenKind.INVALID, node, "One of its conditions fails now, so no plan can"
@@ -23996,7 +24002,7 @@ def error_of_fault(fault: Fault) -> Diagnostic | None:
     told = fault.error.diagnostics[0]
     detail = "" if fault.is_secret else told.detail
     if fault.error.origin:
-        detail = f"It needs {fault.origin.told}."
+        detail = fault.origin.sentence
     return Diagnostic(told.summary, detail, spot_inside(block, path),
                       address=module.address_of(block))
 
@@ -28714,6 +28720,11 @@ class Unit:
             vars(unit).pop("generated", None)  # it depends on the files of the module
         return unit
 
+    @property
+    def is_unreadable(self) -> bool:
+        """Whether one of its files cannot be parsed."""
+        return any(file.settings.problem for file in self.files)
+
     def is_excluded(self) -> Value:
         """Return whether an apply of all units leaves this one out. The answer may be unknown."""
         by_block = self.exclusion("if")
@@ -30688,7 +30699,7 @@ def add_made_units(tree: Snapshot, makers: list[Unit]) -> set[str]:
         if len(units) > MAX_MADE_UNITS:
             raise LimitReached("Too many units", f"{tree.name(maker.own.path)} generates more"
                                f" than the limit of {MAX_MADE_UNITS:,} units.")
-        if any(file.settings.problem for file in maker.files):
+        if maker.is_unreadable:
             units = [maker]
         if maker.own.path not in used:
             tree.units.update((unit.directory, unit) for unit in units)
@@ -33771,6 +33782,7 @@ def lacking_outputs(run: Run, old: Config, config: Config) -> Iterator[tuple[Dia
 # Run(app, prod.tfvars)  ->  Outcome(its forecast, the changed files that it read, what is open)
 
 MEND_FIRST = "Fix that, and rerun minigraph."
+HAS_NO_PLAN = "The new revision has an error, so no plan can be made."
 CHECK_SOURCE = 'Check its source and your login. It has to work with "tofu get" or "terraform get".'
 
 
@@ -34735,7 +34747,7 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
                                wanted=inputs_behind([unit.setting("terraform", "source"),
                                                      unit.unread_paths]))
         # 2. A file that cannot be read may hold any block.
-        if is_unreadable(config) or unit and any(file.settings.problem for file in unit.files):
+        if is_unreadable(config) or unit and unit.is_unreadable:
             return NotCompared(OpenKind.UNREADABLE, "", f"The {side} revision has a file that"
                                " cannot be read.", MEND_FIRST if side == "new" else Remedy.PLAN)
     # 3. The change mends an expression that the real tools refuse, so that was never applied.
@@ -34750,8 +34762,7 @@ def obstacle_of(loader: SideLoader, plain: Sides, base: EnvironmentPair) -> NotC
     else:
         is_invalid = not all(may_be_wrong(each, plain.new) for each in errors)
     if is_invalid:
-        return NotCompared(OpenKind.INVALID, "", "The new revision has an error, so no plan can be"
-                           " made.", MEND_FIRST)
+        return NotCompared(OpenKind.INVALID, "", HAS_NO_PLAN, MEND_FIRST)
     return None
 
 
@@ -36902,6 +36913,9 @@ def selectors_in(arguments: Document) -> Iterator[tuple[str, Value]]:
                     yield from ((f"tag:{tag}", UNKNOWN) for tag in values)
                 else:
                     yield from ((key if ":" in key else key.replace("-", "_"), item) for item in values)
+        elif name == "filter" and isinstance(value, str):  # in Google Cloud: labels.team:red
+            labels = re.findall(r"""labels\.([\w-]+) *[:=] *["']?([\w*-]+)""", value)
+            yield from ((f"tag:{key}", each) for key, each in labels)
         elif isinstance(value, str):
             yield name, value
 
@@ -37318,7 +37332,8 @@ class Scales:
         unit = self.new.unit_for(stack, ANY_ENVIRONMENT)
         if unit and unit.release:
             loader.fetch([("", unit.release)], is_needed=False)
-        if unit and (unit.unread or not (unit.module or unit.release in loader.fetched)):
+        if unit and (unit.unread or unit.is_unreadable
+                     or not (unit.module or unit.release in loader.fetched)):
             return None
         ages = [Supposition(paths, age) for age in ("old", "new")]
         # Only a unit makes other files and inputs of what is supposed.
@@ -42324,9 +42339,22 @@ class ReviewAnswer(NamedTuple):
         return [named_change(each, self.used) for each in self.changes or ()]
 
     @property
+    def changes_to_list(self) -> list[ToldChange]:
+        """The same, with one change for a block whose instances may come or go for one cause."""
+        def key(each: ToldChange) -> Value:
+            is_open = each.action in ("create", "delete") and not each.sure
+            return is_open and (each.stack, each.environment, without_keys(each.address), each.cause)
+        changes = self.named_changes
+        both = {key(each) for each in changes if each.destroys and key(each)} & {
+            key(each) for each in changes if not each.destroys}
+        return [each._replace(cause=f"may be created or destroyed: {each.cause}".rstrip(": "))
+                if key(each) in both else each
+                for each in changes if each.destroys or key(each) not in both]
+
+    @property
     def destroyed(self) -> list[ToldChange]:
         """What is deleted or replaced, or may be."""
-        return [each for each in self.named_changes if each.destroys and not each.stays_behind]
+        return [each for each in self.changes_to_list if each.destroys and not each.stays_behind]
 
     def listed_destroyed(self, whole: bool) -> list[ToldChange]:
         """Return the same without what only may be, if that is harmless and nobody asks for all."""
@@ -42341,6 +42369,8 @@ class ReviewAnswer(NamedTuple):
                          lambda each: (each.stack, without_keys(each.address)))
         found = []
         for part in self.not_compared:
+            if part.failing_blocks:  # a finding has told its error already
+                part = part._replace(address="", reason=HAS_NO_PLAN, fix=MEND_FIRST)
             names = {each.address for each in unsure.get((part.stack, part.address), ())}
             is_one = len(names) == 1 and not part.is_risk
             found.append(part._replace(address=names.pop()) if is_one else
@@ -42729,8 +42759,8 @@ def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompare
                     key=lambda each: (not each.is_risk, production_rank(each.stack)))
     for first, *others in grouped(listed, lambda each: each if whole else (
             each.reason, each.fix)).values():
-        places = [left_out_text(each._replace(reason="")) or "the root module"
-                  for each in (first, *others)]
+        places = [*{left_out_text(each._replace(reason="")) or "the root module": None
+                    for each in (first, *others)}]
         if others and all(each.stack == first.stack and each.address for each in (first, *others)):
             places[1:] = [each.address for each in others]
         every = [each.comments for each in (first, *others)]
@@ -43382,7 +43412,7 @@ def comment_sections(answer: ReviewAnswer, whole: bool) -> tuple[list[Section], 
 def detail_sections(answer: ReviewAnswer, rows: Sequence[EnvironmentRow],
                     whole: bool) -> list[Section]:
     """Return all changes, their order, and what was compared."""
-    others = [each for row in rows for each in row.changes if not each.destroys]
+    others = [each for each in answer.changes_to_list if not each.destroys]
     parts = answer.told_parts
     harmless = [left_out_text(each) for each in parts
                 if each.is_harmless and each.fix is not Remedy.UPGRADE] + notes_on_versions(parts)
@@ -48818,7 +48848,7 @@ def whole_diff(context: Setting, revisions: Revisions, since: str) -> DiffAnswer
         order += ["", f"Inside {some_with_production(names, len(names) if whole else 3)}:",
                   *(f"  {line}".rstrip() for line in text)]
     changes = answer.changes or []
-    report = report_lines(without_errors(failures_in(answer, answer.stacks)), answer.named_changes,
+    report = report_lines(without_errors(failures_in(answer, answer.stacks)), answer.changes_to_list,
                           answer.told_parts, whole, partial(forecast_heading, since))
     report += [] if changes or left_out or not (own or change.stacks) else ["No resource changes."]
     report += answer.radius.lines(whole) if answer.radius else []
