@@ -12763,7 +12763,7 @@ class EngineModule(ModuleInstance):
             tree = tree_of(text)
             summary, detail, *_ = error.diagnostics[0]
             if error.origin:
-                detail = error.origin.sentence
+                detail = f"{error.origin.name} {error.origin.reason}"
             if error.node and error.node.text and error.node.text not in detail:
                 detail = f"In {shortened(' '.join(error.node.text.split()), MOST_SHOWN)}: {detail}"
             secrets = [leaf for leaf in leaves_of(self.values_used(tree, bound))
@@ -19307,7 +19307,7 @@ class Losses:
             place = target.part(0, len(move.home) + 1)
             fix = Advice(f"moved {{\n  from = {old}\n  to   = {new}\n}}")
             if SOME_KEY in move.old.keys + move.new.keys:
-                what += ". Put in the key, which the configuration does not show"
+                what += ". Replace KEY with the instance key"
             elif len(lost) == 1 and self.has_equals(lost[0]):
                 what += ". Other objects look the same from here, so only you know the right pair"
                 fix = Advice(f"Find out what {old} is called now, and write a moved block for it.")
@@ -21853,7 +21853,7 @@ def path_of_drift(value: Value, path: Path) -> Path:
     a computed list stand.
     """
     for at, step in enumerate(path):
-        if isinstance(value, dict):
+        if isinstance(value, dict) and isinstance(step, str):
             value = value.get(step)
         elif type(value) is list and type(step) is int and step < len(value):
             value = value[step]
@@ -23930,7 +23930,9 @@ def new_plan_errors(planned: PlannedForecast) -> Iterator[NotCompared]:
     for fault in new_faults(forecast):
         if fault.origin not in forecast.broken:
             blocks = [failing_block(block.address, block.spot.file) for block, _ in fault.places[:1]]
-            yield NotCompared(OpenKind.INVALID, "", fault.origin.sentence, failing_blocks=tuple(blocks))
+            lines = [f" ({fault.module.config.line_of(spot_inside(*each))})" for each in fault.places[:1]]
+            yield NotCompared(OpenKind.INVALID, "", f"{fault.origin.sentence[:-1]}{''.join(lines)}.",
+                              failing_blocks=tuple(blocks))
     for node in failing_conditions(forecast):
         file = cast(Block, shared_graph(forecast.new.config)[1].block_of(node)).spot.file
         yield NotCompared(OpenKind.INVALID, node, "One of its conditions fails now, so no plan can"
@@ -27166,7 +27168,7 @@ def suspects_of(survey: Survey, node: str, is_destroy: bool = False,
 
 
 # --- ignore comments --------------------------------------------------------------------
-# "# minigraph:ignore rule=data-loss environment=dev stakes=1:3f9a1c:v3 It is empty."
+# "# minigraph:ignore rule=data-loss environment=dev stakes=1:3f9a1c:v4 It is empty."
 #   ->  the limits {"rule": ["data-loss"], "environment": ["dev"]}, the mark "3f9a1c", and a reason
 
 IGNORE_MARK = "minigraph:ignore"
@@ -27175,7 +27177,7 @@ LIMITS = ("rule", "stack", "environment", "instance", "block", "file")
 LIMIT_WORDS = lazy_pattern(r"(?<![\w.-])-*([A-Za-z_]+)\s*([=:])\s*((?:\S*,\s*)*\S+)\s*")
 MARKS = lazy_pattern(r"(?<!\S)(?:stakes=(\d{1,9}):|edit=)([0-9a-f]{6}(?:,[0-9a-f]{6})*)"
                      r"(?::v(\d{1,9}))?(?!\S)")
-FINGERPRINT_VERSION = 3  # raise it if any fingerprint changes; one without a version has 1
+FINGERPRINT_VERSION = 4  # raise it if any fingerprint changes; one without a version has 1
 UNFILLED_REASON = lazy_pattern(r"(?i)\W*reason\W*")
 ERROR_RULES = ("invalid", "loop")  # a comment has to name these, and to give a reason
 UNNAMED = "default"  # what an environment without any inputs is called beside others
@@ -27798,10 +27800,13 @@ def why_not_accepting(comment: IgnoreComment, names: NamesByLimit) -> str:
     """Return why a comment without a fingerprint does not accept a loss that has some names."""
     for limit, words in comment.limits_and_reason[0].items():
         if limit not in LIMITS:
-            return f'The ignore comment has an unknown filter "{limit}". Use {", ".join(LIMITS)}.'
+            return f'Unknown filter "{limit}" in the ignore comment. Use {", ".join(LIMITS)}.'
         if limit in names and not comment.is_for(names, [limit]):
             own = next(filter(None, names[limit]), "none")
-            return f"The ignore comment has {limit}={','.join(words)}, but the {limit} here is {own}."
+            typos = [f'Unknown filter "{word}". Did you mean "{limit}"? '
+                     for word in re.findall(r"(\w+) *=", comment.text) if word != limit == limit_meant_by(word)]
+            return "".join(typos) + (
+                f"The ignore comment has {limit}={','.join(words)}, but the {limit} here is {own}.")
     return "The ignore comment counts only in the change that adds or edits it, and needs a reason."
 
 
@@ -30325,7 +30330,7 @@ class RepositorySettings:
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 EXAMPLES = lazy_pattern(r"(^|/)(examples?|tests)(/|$)")  # the same without the hidden ones
 TEST_FOLDERS = lazy_pattern(  # one of these may be a stack, but does not show how a module is used
-    r"(?i)(^|/)_?(examples?|samples?|demos?|(terra)?tests?|e2e|fixtures?|testdata)(/|$)")
+    r"(?i)(^|/)_?(examples?|samples?|demos?|docs|(terra)?tests?|e2e|fixtures?|testdata)(/|$)")
 # A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
 # of a LIBRARY of modules, a provider block makes it a stack too.
 NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
@@ -32907,7 +32912,7 @@ def in_workspaces(pair: EnvironmentPair, old: Config, new: Config,
 #   environments:  UsedEnvironment, InputsUsed, inputs_text, chosen_environments, environment_names,
 #                  stacks_as_they_are_run
 #   its ledger:    FileAccount, Account, inputs_used, progress
-#   its comments:  with_comments_read, place_of_stack
+#   its comments:  with_comments_read, place_of_stack, HAS_NO_PLAN, MEND_FIRST
 #   blast radius:  ChangedOutput, outputs_with_readers, UncertainBlock, uncertain_blocks
 
 
@@ -33037,7 +33042,9 @@ def stack_holders(side: Snapshot) -> Holders:
 def is_example(side: Snapshot, place: str) -> bool:
     """Return whether a directory only shows or tests how to call a module, and keeps no state."""
     is_named_so = TEST_FOLDERS.search(side.name(place))
-    if not (is_named_so and side.has_files(place)) or backend_block(side.config_of(place)):
+    if not (is_named_so and side.has_files(place)):
+        return False
+    if (backend := backend_block(side.config_of(place))) and (backend.labels[0] != "local" or backend.body):
         return False
     unit = side.unit_in(place)
     return not unit.setting("remote_state", "backend") if unit else any(side.config_in(place).of_kind("module"))
@@ -33045,9 +33052,10 @@ def is_example(side: Snapshot, place: str) -> bool:
 
 @cached_for_one_command
 def modules_with_examples(side: Snapshot) -> set[str]:
-    """Return the directories that an example or a test calls."""
-    return {each.directory for place in side.layout.directories if is_example(side, place)
-            for each in side.modules_in(side.config_in(place))[1:]}
+    """Return the directories that an example or a test calls, or that have it in their examples."""
+    examples = [place for place in side.layout.directories if is_example(side, place)]
+    return {each.directory for place in examples for each in side.modules_in(side.config_in(place))[1:]} | {
+        f"{place}/".rpartition("/examples/")[0] for place in examples}
 
 
 @cached_for_one_command
@@ -33066,7 +33074,8 @@ def is_applied(binder: Binder, side: Snapshot, place: str) -> bool:
         stack = binder.revisions.in_new(side, place)
         former = binder.in_old(stack) if binder.old.has_files(binder.in_old(stack)) else ""
         files += [each.name for each in binder.bindings(stack, former) if each.is_likely]
-    return any(not (TEST_FOLDERS.search(each) or SAMPLE_FILE.search(each)) for each in files)
+    return not all(TEST_FOLDERS.search(each) or SAMPLE_FILE.search(each)
+                   or re.fullmatch(r"(tflint|tests?|fixtures?)\.tfvars", each) for each in files)
 
 
 @cached_for_one_command
@@ -34161,11 +34170,6 @@ class Outcome(NamedTuple):
         return self.deciding.as_run if self.deciding else None
 
     @property
-    def losers(self) -> set[str]:
-        """The blocks that are at stake."""
-        return {*self.stakes}
-
-    @property
     def has_both_sides(self) -> bool:
         """Whether it has a forecast for a stack that is neither new nor removed."""
         forecast = self.forecast
@@ -34807,7 +34811,7 @@ def only_news(outcome: Outcome, shown: AbstractSet[tuple[str, Action]],
     # Without a file or a workspace of its own, a run has nothing that would tell its keys apart.
     latest = outcome.run.environment.latest
     is_bare = not (latest.last_file or latest.workspace or outcome.run.pair.is_possible)
-    heavier = outcome.losers - lost
+    heavier = outcome.stakes.keys() - lost
     news = [each for each in plan.changes if each.block in heavier
             or (each.block if is_bare else each.name, each.action) not in shown]
     if outcome.run.is_possible:
@@ -34922,7 +34926,7 @@ def merged_outcomes(outcomes: Iterable[Outcome], listed: StackEnvironments) -> l
             outcome = only_news(outcome, shown_by_settings(run, ordered), lost)
         # 4. What is left of a run that is not sure needs its reason.
         merged.append(with_reason_for_doubt(outcome, every))
-        lost |= outcome.losers
+        lost.update(outcome.stakes)
         for each in outcome.changes:
             keys = {(each.block, each.action), (each.name, each.action)}
             shown |= keys
@@ -35420,22 +35424,27 @@ def files_behind(touches: Sequence[Touch]) -> set[str]:
 PIPELINE_FILES = lazy_pattern(
     r"(?i)/\.(github|circleci|buildkite|gitea|forgejo|gitlab|woodpecker|azuredevops)/|/\.?env(rc|\.[^/]*)?\Z"
     r"|\.(sh|bash|ps1|env|mk)\Z|/\.(drone|travis|woodpecker)\.ya?ml\Z|mise\.toml\Z|/\.?(ci|pipelines)/.*\.ya?ml\Z"
-    r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z")
+    r"|(-ci|pipelines?|buildspec|cloudbuild|jenkinsfile|makefile|taskfile|justfile|atlantis)[^/]*\Z"
+    r"|\.tfvars\.(?!json|bak|backup|old|orig)[^/]+\Z")  # a template, which a pipeline fills in
 NEVER_RUN = lazy_pattern(
-    r"\.(txt|mdx|html?|svg|log|patch|diff|hcl|tfstate|backup)\Z|_test\.\w+\Z|/test_[^/]*\Z|/\.pre-commit")
+    r"\.(txt|mdx|html?|svg|log|patch|diff|(?<!\.tm\.)hcl|tfstate|backup)\Z"
+    r"|_test\.\w+\Z|/test_[^/]*\Z|/\.pre-commit")
 WORDS_THAT_PASS_VALUES = "TF_VAR_", "-var", ".tfvars", "dflook/", "-backend-config"
 MAY_PASS_VARIABLE = lazy_pattern(r"TF_VAR_|-var\b(?<!\w-var)|\.tfvars|dflook/|-backend-config")
 HANDED_VARIABLE = lazy_pattern(r"\bTF_VAR_([\w-]+)|(?<!\w)-var[= ]+[\"'\\]*([\w-]+)=")
 SHELL_WORD = r"[\"']?((?:\$\{\{[^}]*\}\}|[^\s\"'])+)"
 ANY_VARIABLE, CHOSEN_FILE, WORKSPACE_NAME = "TF_VAR_*", "-var-file", "TF_WORKSPACE"
 CHOICES_IN_COMMAND = {
-    CHOSEN_FILE: lazy_pattern(rf"(?:-var-file[= ]+|-backend-config[= ]+|\b(?:cp|ln -sf?) (?=.*\.tfvars)){SHELL_WORD}"),
-    WORKSPACE_NAME: lazy_pattern(rf"workspace (?:select|new) +(?:-\S+ +)*{SHELL_WORD}")}
-COMPUTED_NAME = lazy_pattern(r"TF_VAR_(\w*_)?[${%]|TF_VAR_[\"']? *([+.,]|\\\()|(s/\^/|prefix\W+)TF_VAR_"
+    CHOSEN_FILE: lazy_pattern(
+        rf"(?:(?:-var-file|-backend-config)[= ]+|\b(?:cp|ln -sf?) (?=.*\.tfvars)){SHELL_WORD}"),
+    WORKSPACE_NAME: lazy_pattern(rf"(?:workspace (?:select|new)|\bworkspace:) +(?:-\S+ +)*{SHELL_WORD}")}
+COMPUTED_NAME = lazy_pattern(r"TF_VAR_(\w*_)?[${%#]|TF_VAR_[\"']? *([+.,]|\\\()|(s/\^/|prefix\W+)TF_VAR_"
                              r"|(?<![\w-])-var[= ]+[\"'\\]*[${%]")
-WRITTEN_TFVARS = lazy_pattern(
-    r"((?<![-=\w])>|\btee( -a)? |Out-File | --?o(ut(put)?)?[= ]|\bcp \S+://\S+ ) *\S{0,200}\.tfvars(\.json)?(?![\w.])"
-    r"|\.tfvars(\.json)?[\"'], *[\"'][wa]|write_?[fF]ile.{0,200}\.tfvars")
+WRITTEN_TFVARS = lazy_pattern(  # nobody has to name an .auto.tfvars file in order to read it
+    r"((?<![-=\w])>|\btee( -a)? | --?o(ut(put)?)?[= ]|\bdest(ination)?:"
+    r"|\b(cp|mv) (\S+://\S+|\W?\$\W*[\w.]+\W*) ) *\S{0,200}\.tfvars(\.json)?(?![\w.])"
+    r"|(write_?[fF]ile|Out-File|(Set|Add)-Content|\bsed (-\w+ )*-\w*i).{0,200}\.tfvars"
+    r"|\.tfvars(\.json)?[\"'](, *[\"'][wa]|\)\.write_)|\A(export )?\w+ ?= ?[^\s*]+\.auto\.tfvars")
 ONLY_PRINTING = lazy_pattern(
     r"(?!.*(>(?!&2|>* *\W*GITHUB_STEP_SUMMARY)|[|`]))(- )?(run: )?@?(echo|printf|\$\((info|error|warning))\b")
 VALUE_FOLLOWS = lazy_pattern(r"(?i)(:|: *[|>]-?|name: *\W?TF_VAR_\w+\W?)\Z")  # as YAML allows
@@ -35444,8 +35453,9 @@ NEXT_OPTION = lazy_pattern(r"\s(?=-(?:var|no-color|input|auto-approve|lock|out|p
                            r"|compact|refresh|target|json)\b|\| *tee\b|\d?>)")
 HOLDING_NAMES = {"with", "matrix", "variables", "vars", "env", "inputs", "outputs", "parameters", "workflows"}
 # How a shell, make, just, Python and the CI systems put the value of a name into a text.
-USED_NAME = lazy_pattern(r"(?:\{|\$\(|\[\[|<<|[(|&] )\s*(?:(\w*)[.\[]'?)*([\w-]+)"
-                         r"|(?:\$env:|[$%]|\benviron(?:\.get)?\W+|= (?=[A-Z_]+\Z))(\w+)")
+USED_NAME = lazy_pattern(
+    r"(?:\{|\$\(|\[\[|<<|[(|&] |\b(?=(?:env|inputs|matrix|needs|steps|parameters|variables)[.\[]))"
+    r"\s*(?:(\w*)[.\[]'?)*([\w-]+)|(?:\$env:|[$%]|\benviron(?:\.get)?\W+|= (?=[A-Z_]+\Z)|: \*)(\w+)")
 REMOTE_PIPELINE = lazy_pattern(r"/workflows/\S+@|\b(project|remote|component): ")
 RUNS_TERRAFORM = lazy_pattern(  # or may, through a job that another repository has
     r"(?i)terraform|tofu|terragrunt|terramate|atlantis|\btf(\b|_)|-var\b|/workflows/\S+@|\binclude:"
@@ -35460,31 +35470,50 @@ ONLY_READING = lazy_pattern(  # a command that reads a configuration, and starts
     rf"({SCANNER}|docker run (?!.*\b(terraform|tofu|terragrunt)(:\S+)? )(.* )?{SCANNER}"
     r"|(terraform|tofu)( -chdir=\S+)? (validate|fmt|test)\b)")
 SCANNING_ACTION = rf"""["']?[\w-]+/(action-)?({SCANNERS})(-github)?(-action)?@"""
-# A workflow that has only these besides neither applies, nor starts something that could.
+# A job that has only these besides neither applies, nor starts something that could.
 PREPARING_COMMAND = lazy_pattern(
-    r"(?!.*(`|\$\())((if|then|else|!) )*((cd|echo|export|set|ls|cat|tee|grep|jq|head|tail|exit|true)\b"
-    r"|[#\[]|(\d|then|else|fi)\Z|(terraform|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
+    r"(?!.*(`|\$\())(- )?((if|then|else|!|tfcmt .*--) )*((cd|echo|printf|export|set|ls|cat|tee|grep"
+    r"|jq|sed|cut|head|tail|exit|true|mkdir|cp|rm|pwd|gh pr comment|az login)\b|[#\[]|(\d|then|else|fi)\Z"
+    r"|(terraform|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
 PREPARING_ACTION = lazy_pattern(
     rf"""{SCANNING_ACTION}|["']?(actions/(checkout|cache|github-script|upload-artifact)"""
     r"|[\w-]+/(setup-[\w-]+|[\w-]*(comment|slack)[\w-]*|login|auth|configure-aws-credentials)"
-    r"|dflook/\w+-(plan|validate|fmt-check))@")
+    r"|[\w-]+/(paths-filter|changed-files)|dflook/\w+-(plan|validate|fmt-check))@")
+HANDS_ON = lazy_pattern(  # to another job, or to a step that we cannot read
+    r"(?m)\b(outputs|include|extends|template|task|pipe):|^ +trigger:|^\.\w|: +&\w|dispatch\w*\(|\bexec\b")
+LEAVES_FILE = lazy_pattern(r"-out\b|\bcp |\bsed -i|(>|tee ).*\.(tfvars|env|sh)\b")
+KEEPS_FILES = lazy_pattern(r"artifact|cache[:@/]|publish:|self-hosted|workflow_call|-out[= ]/| apply\b")
+OUTLASTS_STEP = lazy_pattern(r"github_(env|output)|setvariable|workspace |-backend-config")
 
 
-def with_plain_options(text: str) -> str:
-    """Return a pipeline file in which each other way to pass a variable is spelled "-var NAME=VALUE".
+def as_options(found: re.Match[str]) -> str:
+    """Return some lines in which each NAME = VALUE of a tfvars file is spelled as an option."""
+    return re.sub(r"""(?m)(^[ \t]*|(?:echo|printf) +["']?)([A-Za-z_][\w-]*) *= *""", r"\1-var \2=", found[0])
 
-    1. The option and its value are items of a list, or stand on two lines.
-    2. A command or a heredoc writes the variable into a tfvars file.
-    3. The input "variables" of the dflook actions has it, in the syntax of a tfvars file.
-    """
-    def as_options(found: re.Match[str]) -> str:
-        return re.sub(r"""(?m)(^[ \t]*|(?:echo|printf) +["']?)([A-Za-z_][\w-]*) *= *""", r"\1-var \2=", found[0])
-    text = re.sub(r"""-var["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*(?=[\w-]+=)""", "-var ", text)
-    if ".tfvars" in text:
-        text = re.sub(r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options, text)
-        text = re.sub(r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options, text)
-    if "dflook/" in text:
-        text = re.sub(r"(?m)^( +)variables: *[|>].*\n(?:\1 .*\n?)+", as_options, text)
+
+def as_yaml_block(found: re.Match[str]) -> str:
+    """Return a map in braces with each entry on its own line."""
+    return f"\n{found[1]}    ".join([found[1] + found[2], *re.split(r", *(?=[\w-]+: )", found[3])])
+
+
+# Other ways to set a name. Each has a word that shows it, a pattern, and the usual spelling.
+RESPELLINGS: list[tuple[str, str, str | Callable[[re.Match[str]], str]]] = [
+    ("-var", r"""(?<![\w-])--?var(-file)?(?:["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*|[= ])""", r"-var\1 "),
+    (".tfvars", r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options),
+    (".tfvars", r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options),
+    ("dflook/", r"(?m)^( +)variables: *[|>].*\n(?:\1 .*\n?)+", as_options),
+    ("dflook/", r"\b(?:var_file|backend_config\w*):\s*(?:[|>]-?\s*)?", "-var-file "),
+    ("} >>", r"(?m)^.*echo (?=.*\n(?:.*\n){0,50}? *\} >>).*", r"\g<0> >>"),
+    (" {", r"(?m)^( *)(-|[\w-]+:) \{ *(?=[\w-]+: )(.*?) *\}\r?$", as_yaml_block),
+    ("ENV ", r"(?m)^ENV +(\w+) +", r"\1="),
+    ("defaultValue", r"""\bname: *["'](\w+)["'],""", r"\1="),
+    ("CI_ENVIRONMENT_", r"\benvironment:(?:\s+name:)? +(?=.)", "CI_ENVIRONMENT_NAME=")]
+
+
+def in_usual_spelling(text: str) -> str:
+    """Return a pipeline file that sets each name as NAME=VALUE, NAME: VALUE or -var NAME=VALUE."""
+    for word, pattern, usual in RESPELLINGS:
+        text = re.sub(pattern, usual, text) if word in text else text
     return text
 
 
@@ -35502,7 +35531,7 @@ def files_found_by_git(top: str) -> set[str]:
 
 
 def script_text(disk: Disk, path: str) -> str:
-    """Return a file with its options spelled plainly, or "" if it is binary. Or raise OSError."""
+    """Return a text, or "" for a binary file. In a tfvars template, a placeholder makes a -var."""
     start = disk.read(path, 8000)  # git too calls a file binary if there is a zero among these
     is_utf_16 = encoding_of(start) != "utf-8" and "\0" not in decoded_text(start)
     if b"\0" in start and not is_utf_16:
@@ -35510,7 +35539,32 @@ def script_text(disk: Disk, path: str) -> str:
     data = disk.read(path, MAX_PIPELINE_FILE + 1)
     if len(data) > MAX_PIPELINE_FILE:
         raise OSError(errno.EFBIG, "it is too large", path)
-    return with_plain_options(decoded_text(data))
+    text = decoded_text(data)
+    is_template = ".tfvars." in os.path.basename(path)
+    return re.sub(r"(?m)^([\w-]+) *= *(?=.*(\$|\{\{))", r"-var \1=", text) if is_template else text
+
+
+INCLUDED_FILE = lazy_pattern(
+    r"(?m)(?:source|include:?|cat|dotenv:?|-env-file|(?<!\S)\.|local:|template:)[ \t=]+(.*)")
+SHELL_VARIABLE = lazy_pattern(r"\$\{\{.*?\}\}|\$\{.*?\}|\$\(.*?\)|\$[\w@*]+|\*")
+
+
+@cached_for_one_command
+def included_patterns(text: str) -> list[str]:
+    """Return a pattern for each file that a pipeline file reads in, such as config/$1.sh."""
+    words = (word for line in INCLUDED_FILE.findall(text.lower())
+             for word in re.sub("[\"';)]", "", SHELL_VARIABLE.sub(WILDCARD, line)).split()[:1])
+    return [WILDCARD + re.sub(r".*\./", "", word) for word in words if word.strip(f"{WILDCARD}/.")]
+
+
+def files_like(whole: Snapshot, patterns: set[str]) -> set[str]:
+    """Return the data files that fit a pattern which spells out their name or their folder's."""
+    by_word = grouped(((word.strip(WILDCARD), each) for each in patterns for word in each.split("/")[-2:]),
+                      operator.itemgetter(0))
+    return {path for place, names in whole.listed.items() for name in names
+            for word in (name, place.rpartition("/")[2]) for _, pattern in by_word.get(word.lower(), ())
+            if may_be_same(pattern, (path := f"{place}/{name}").lower()) and is_data_file(path)
+            and not (DOCUMENTS.search(path) or whole.disk.is_never_cloned(path))}
 
 
 @cached_for_one_command
@@ -35539,6 +35593,10 @@ def pipeline_files(side: Snapshot) -> dict[str, str | None]:
                 continue
             if is_sure or MAY_PASS_VARIABLE.search(text) and not EXAMPLES.search(folder):
                 texts[path] = text
+    patterns = {each for text in texts.values() if text for each in included_patterns(text)}
+    for path in files_like(whole, patterns) - texts.keys():
+        with suppress(OSError):
+            texts[path] = script_text(whole.disk, path)
     return texts
 
 
@@ -35555,53 +35613,6 @@ def is_named_in_pipeline(side: Snapshot, path: str) -> bool:
     if None in pipeline_files(side).values():
         return True
     return any(word in text for text in pipeline_texts(side).values() for word in (name, *endings))
-
-
-def lines_that_may_apply(text: str) -> list[str]:
-    """Return the lines of a script or a workflow, without the commands and steps that only read."""
-    found: list[str] = []
-    step_indent = math.inf  # that of the settings of a step which uses a scanner
-    for command in re.split(r"(?<!\\)\n", text.replace("\r", "")):
-        indent = len(command) - len(command.lstrip())
-        step_indent = step_indent if indent >= step_indent or not command.strip() else math.inf
-        if step := re.match(rf"([ -]*)uses: *{SCANNING_ACTION}", command):
-            step_indent = len(step[1])
-        if not (ONLY_READING.match(" ".join(command.split())) or step_indent < math.inf):
-            found += map(str.strip, command.split("\n"))
-    return found
-
-
-def commands_of_workflow(text: str) -> Iterator[str]:
-    """Yield each command that the steps of a workflow run."""
-    # What belongs to a key stands further to the right than that key.
-    for step in re.finditer(r"(?m)^([ -]*)run:[ |>+-]*(.*)", text):
-        below = re.compile(rf"(\n( {{{len(step[1]) + 1},}}.*|\s*$))*", re.M).match(text, step.end())
-        assert below
-        script = (step[2] + below[0]).replace("\\\n", " ")
-        yield from filter(None, (" ".join(each.split()) for each in re.split(r"[\n;&|]", script)))
-
-
-@cached_for_one_command
-def only_checks(path: str, text: str) -> bool:
-    """Return whether a file is a workflow in which each step only prepares, reads or plans."""
-    commands = [*commands_of_workflow(text.replace("\r", ""))]
-    keeps_plan = re.search(r"-out\b", text) and re.search("upload-artifact|/cache|self-hosted|-out[= ]/", text)
-    hands_on = keeps_plan or re.search(r"\b(outputs|workflow_call):|dispatch\w*\(|\bexec\b", text)
-    return "/.github/workflows/" in path and bool(commands or "dflook/" in text) and not hands_on and all(
-        ONLY_READING.match(each) or PREPARING_COMMAND.match(each) for each in commands) and all(
-        map(PREPARING_ACTION.match, re.findall(r"\buses: *(.*)", text)))
-
-
-SOURCED_FILE = lazy_pattern(r"(?m)(?:\bsource|\binclude|\bcat|\bdotenv|-env-file|(?:^|\s)\.)[ \t=]+(.*[$*].*)")
-SHELL_VARIABLE = lazy_pattern(r"\$\{\{.*?\}\}|\$\{.*?\}|\$\(.*?\)|\$[\w@*]+|\*")
-
-
-@cached_for_one_command
-def sourced_patterns(text: str) -> list[str]:
-    """Return a pattern for each file that a script reads in by a computed name, such as config/$1.sh."""
-    words = (word for line in SOURCED_FILE.findall(text)
-             for word in re.sub("[\"';)]", "", SHELL_VARIABLE.sub(WILDCARD, line)).split()[:1])
-    return [WILDCARD + re.sub(r".*\./", "", word) for word in words if word.strip(f"{WILDCARD}/.")]
 
 
 @cached_for_one_command
@@ -35621,10 +35632,10 @@ def scripts_apart_from_terraform(side: Snapshot) -> set[str]:
         return is_there if name.startswith("action.") else name.lower() in words[caller]
 
     def is_sourced(caller: str, path: str) -> bool:
-        return any(may_be_same(pattern, path.lower()) for pattern in sourced_patterns(texts[caller]))
+        return any(may_be_same(pattern, path.lower()) for pattern in included_patterns(texts[caller]))
     # 1. A file reaches one if it runs Terraform, is named as if it did, or calls a file that does.
     found = [path for path, text in texts.items() if RUNS_TERRAFORM.search(text)
-             or re.search(r"(?i)apply|plan|deploy|infra|terraform", os.path.basename(path))]
+             or re.search(r"(?i)apply|plan|deploy|infra|terraform|atlantis", os.path.basename(path))]
     rest = texts.keys() - found
     for path in found:  # the list grows in the loop
         found += (callers := [each for each in rest if names(each, path)])
@@ -35674,15 +35685,51 @@ def reach_of_lines(lines: Sequence[str]) -> list[range]:
             parents[at] = around[-1]
         around.append(at)
     # 2. A line belongs to the innermost block that runs something.
-    is_running = (bool(re.match(r"\s*(- )?(run|steps|script):", line)) for line in lines)
+    is_running = (bool(re.match(r"\s*(- )?(run|steps|script|bash|pwsh|uses):", line))
+                  for line in lines)
     running_before = [0, *accumulate(is_running)]
     reaches = [range(len(lines))] * len(lines)
     for at, end in ends.items():
-        if running_before[end] > running_before[at + 1] or "- run:" in lines[at]:
+        if running_before[end] > running_before[at + (not lines[at].lstrip().startswith("-"))]:
             reaches[at] = range(at, end)
         elif at in parents:
             reaches[at] = reaches[parents[at]]
     return reaches
+
+
+def commands_in_yaml(text: str, keys: str) -> Iterator[str]:
+    """Yield each command that stands under one of some keys."""
+    # What belongs to a key stands further to the right than that key, or is a list right below it.
+    for step in re.finditer(rf"(?m)^([ -]*)(?:{keys}):[ |>+-]*(.*)", text):
+        below = re.compile(rf"(\n( {{{len(step[1])}}}[ -].*|\s*$))*", re.M).match(text, step.end())
+        assert below
+        script = (step[2] + below[0]).replace("\\\n", " ")
+        yield from filter(None, (" ".join(each.split()) for each in re.split(r"[\n;&|]", script)))
+
+
+@cached_for_one_command  # both revisions have most of the texts
+def without_plans(path: str, text: str) -> str:
+    """Return a file of GitHub, GitLab or Azure without what only prepares, reads or plans.
+
+    That may be all of it, a job, or a step whose settings end with it.
+    """
+    def only_checks(reach: range) -> bool:
+        block = "\n".join(lines[reach.start:reach.stop]).lower()
+        commands = [*commands_in_yaml(block, "run" if is_github else r"\w*script|bash|pwsh")]
+        checks = re.search(f"dflook/|{SCANNING_ACTION}", block) or any(
+            re.search(r"(terra|tofu).* plan\b", each) or ONLY_READING.match(each) for each in commands)
+        is_step = len(reach) < len(lines) and block.lstrip().startswith("-")
+        hands_on = HANDS_ON.search(block) or is_step and OUTLASTS_STEP.search(block) or (
+            LEAVES_FILE.search(block) and (is_step or KEEPS_FILES.search(text.lower())))
+        return bool(checks and not hands_on) and all(
+            ONLY_READING.match(each) or PREPARING_COMMAND.match(each) for each in commands) and all(
+            map(PREPARING_ACTION.match, re.findall(r"\buses: *(.*)", block)))
+    is_github = "/.github/workflows/" in path
+    if not (is_github or re.search(r"(gitlab|azure|/\.?(ci|pipelines)/)(?!.*atlantis).*\.ya?ml\Z", path)):
+        return text
+    lines = [line for line in text.splitlines() if line.strip()]
+    checking = set().union(*filter(only_checks, {range(len(lines)), *reach_of_lines(lines)}))
+    return "\n".join(line for at, line in enumerate(lines) if at not in checking)
 
 
 def directories_of_line(line: str) -> list[str]:
@@ -35718,22 +35765,26 @@ class PipelineLine(NamedTuple):
     is_option: bool = False  # whether it wins over every tfvars file, as -var does
     stacks: frozenset[str] = frozenset()  # those in which it plainly runs, if not in any
     is_in_matrix: bool = False
+    job: str = ""  # of a workflow, if the value cannot leave that
 
 
 def variables_in_line(line: str, following: str) -> Iterator[PipelineLine]:
     """Yield what a line hands to Terraform itself."""
     whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
+    call = TERRAFORM_CALL.search(line, max(line.rfind("TF_VAR_"), 0))
+    is_prose = ONLY_PRINTING.match(line) and re.search(r"""(echo|printf) +["']?(?!export )\w+:? """, line)
     for name in sorted({name for name, _ in HANDED_VARIABLE.findall(line)} - {""}):
         # A line that reads or mentions it shows that something sets it, but not to what.
         is_set_here = re.search(rf"(?<![$({{.])TF_VAR_{name}\b\W{{0,3}}[:=,]|\{{TF_VAR_{name}:?[-=]", line)
-        yield PipelineLine(f"TF_VAR_{name}", whole if is_set_here or whole != line else "")
+        is_value = is_set_here and not is_prose or whole != line
+        yield PipelineLine(f"TF_VAR_{name}", (line[:call.end()] if call else whole) if is_value else "")
     for option in dict.fromkeys(each.rstrip(" \\") for each in NEXT_OPTION.split(line)):
         yield from (PipelineLine(f"TF_VAR_{name}", option, is_option=True)
                     for name in sorted({name for _, name in HANDED_VARIABLE.findall(option)} - {""}))
     for name, pattern in CHOICES_IN_COMMAND.items():
         if words := pattern.findall(line):
             yield PipelineLine(name, " ".join(words))
-    # ``with_plain_options`` has spelled out the names that it sees in what a command writes.
+    # ``in_usual_spelling`` has spelled out the names that it sees in what a command writes.
     has_names = "-var " in (following if "<<" in line else line)
     if ".tfvars" in line and not has_names and WRITTEN_TFVARS.search(re.sub(r"\{\{[^}]*\}\}", "", line)):
         yield PipelineLine(ANY_VARIABLE, line, is_option=True)
@@ -35756,7 +35807,9 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
     # 3. Azure Pipelines hands its variables to a script in upper case.
     if "variables" in keys:
         names |= {name.upper() for name in names}
-    # 4. Each value in a matrix stands alone.
+    # 4. An anchor names its value too.
+    names.update(re.findall(r": +&(\w+) ", line))
+    # 5. Each value in a matrix stands alone.
     is_in_matrix = "matrix" in keys
     values = re.split(r"[\[\],]", line.partition(":")[2] or line) if is_in_matrix else [line]
     for name, value in product(sorted(names), filter(str.strip, values)):
@@ -35766,10 +35819,13 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
 @cached_for_one_command  # both revisions have most of the texts
 def lines_in_text(text: str) -> list[PipelineLine]:
     """Return each line that sets a name before an apply, with its directories as they are written."""
-    applying = {*lines_that_may_apply(text)}
+    text = re.sub(r"""(?m)(?<=\S) +# [^"'\n]*$""", "", in_usual_spelling(text))  # without comments
+    applying = {line.strip() for command in re.split(r"(?<!\\)\n", text.replace("\r", ""))
+                if not ONLY_READING.match(" ".join(command.split())) for line in command.split("\n")}
     lines = [line for line in text.splitlines() if line.strip()]
     reaches = cache(lambda: reach_of_lines(lines))
     directories = cache(lambda reach: directories_of_block(lines[reach.start:reach.stop]))
+    has_anchors = re.search(r": +&\w", text)
     found: list[PipelineLine] = []
     keys: list[tuple[int, str]] = []  # each with its depth
     for at, (depth, line) in enumerate(with_depths(lines, is_hcl=False)):
@@ -35777,14 +35833,17 @@ def lines_in_text(text: str) -> list[PipelineLine]:
         if line not in applying or line.startswith(("#", "//")) or "packer " in line:
             continue
         keys = [each for each in keys if each[0] < depth]
-        if MAY_PASS_VARIABLE.search(line) or "workspace " in line:
+        names = [key for _, key in keys]
+        own = [*names_in_line(line, names)]
+        if MAY_PASS_VARIABLE.search(line) or "workspace" in line:
             indent = " " * (len(lines[at]) - len(lines[at].lstrip(" -")) + 1)
             below = takewhile(operator.methodcaller("startswith", indent),
                               lines[at + 2:at + MOST_LINES_OF_VALUE])
             following = " ".join(map(str.strip, [*lines[at + 1:at + 2], *below]))
             places = frozenset(directories_of_line(line) or directories(reaches()[at]))
-            found += [each._replace(stacks=places) for each in variables_in_line(line, following)]
-        found += names_in_line(line, [key for _, key in keys])
+            own[:0] = [each._replace(stacks=places) for each in variables_in_line(line, following)]
+        is_in_job = names[:1] == ["jobs"] and ">" not in line and not has_anchors
+        found += [each._replace(job="".join(names[1:2])) for each in own] if is_in_job else own
         if key := re.fullmatch(r"- name: *(\w+)|([\w-]+):( *[|>]-?)?", line):
             keys.append((depth, key[1] or key[2]))
     return found
@@ -35814,11 +35873,11 @@ def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[Pipeline
     for path, text in pipeline_files(side).items():
         if text is None:
             found.append(PipelineLine(ANY_VARIABLE, "", path))
-        elif SAMPLE_FILE.search(path) or side.is_skipped(path) or only_checks(path, text.lower()):
+        elif SAMPLE_FILE.search(path) or side.is_skipped(path):
             continue
         elif MAY_PASS_VARIABLE.search(text) or (
                 with_feeders and path not in scripts_apart_from_terraform(side)):
-            found += lines_in_file(side, path, text)
+            found += lines_in_file(side, path, without_plans(f"/{side.whole.name(path)}", text))
     return grouped(found, lambda each: each.name)
 
 
@@ -35829,14 +35888,17 @@ def pipeline_lines(side: Snapshot, stack: str, name: str) -> tuple[PipelineLine,
     return tuple(each for each in lines if stack in each.stacks or not each.stacks)
 
 
-def may_feed(side: Snapshot, file: str, user: str, context: str) -> bool:
-    """Return whether a name that one file sets can reach another, which uses it as CONTEXT.NAME."""
+def may_feed(side: Snapshot, setter: PipelineLine, line: PipelineLine, context: str) -> bool:
+    """Return whether a name that one line sets can reach another, which uses it as CONTEXT.NAME."""
+    file, user = setter.file, line.file
     # 1. An input or a key of a matrix is set only by its own file, or by one that calls it.
     if context in ("inputs", "matrix", "parameters") and file != user:
         called_as = re.sub(r"/action\.ya?ml\Z", "", user.lower()).rpartition("/")[2]
         return called_as in pipeline_texts(side)[file]
-    # 2. A workflow hands its environment to no other.
-    return file == user or context == "outputs" or not all("/.github/workflows/" in each for each in (file, user))
+    # 2. A workflow hands its environment to no other, and neither does a job.
+    if context == "outputs" or not all("/.github/workflows/" in each for each in (file, user)):
+        return True
+    return file == user and (setter.job == line.job or not (setter.job and line.job))
 
 
 def with_feeding_lines(side: Snapshot, lines: Sequence[PipelineLine]) -> list[PipelineLine]:
@@ -35846,10 +35908,11 @@ def with_feeding_lines(side: Snapshot, lines: Sequence[PipelineLine]) -> list[Pi
     for line in found:  # the list grows in the loop
         for context, in_braces, bare in USED_NAME.findall(line.text):
             name = in_braces or bare
-            if context not in ("secrets", "vars", "github") and (name, context, line.file) not in asked:
-                asked.add((name, context, line.file))
+            question = name, context, line.file, line.job
+            if context not in ("secrets", "vars", "github") and question not in asked:
+                asked.add(question)
                 found += [each for each in lines_by_name(side, True).get(name, ())
-                          if may_feed(side, each.file, line.file, context)]
+                          if may_feed(side, each, line, context)]
     return [*dict.fromkeys(found[len(lines):]), *lines]
 
 
@@ -35863,8 +35926,9 @@ def is_set_by_tfvars(wanted: WantedInput, stack: ComparedStack) -> bool:
 def with_pipeline_values(wanted: WantedInput, stack: ComparedStack) -> WantedInput:
     """Add what the pipeline gives an input to the values that we propose, so that none is forgotten."""
     name = wanted.name.removeprefix("TF_VAR_").removeprefix("var.")
-    lines = pipeline_lines(stack.snapshot, stack.pair.stack, f"TF_VAR_{name}")
-    literal = rf"""(?:TF_VAR_|-var\W+){re.escape(name)}["']?\s*[:=]\s*["']?([\w.-]+)["']?(?:\s|\Z)"""
+    names = [f"TF_VAR_{name}", ANY_VARIABLE] if name != wanted.name else [name or WORKSPACE_NAME]
+    lines = [line for each in names for line in pipeline_lines(stack.snapshot, stack.pair.stack, each)]
+    literal = rf"""(?:TF_VAR_|\b){re.escape(name or WORKSPACE_NAME)}["']?\s*[:=]\s*["']?([\w.-]+)["']?(?:\s|\Z)"""
     given = [value for each in lines for value in re.findall(literal, each.text) or [TO_FILL_IN]]
     return wanted._replace(values=tuple(dict.fromkeys([*wanted.values, *given])))
 
@@ -35928,10 +35992,9 @@ def setter_of(binder: Binder, side: RunSide, config: Config, variable: Block) ->
     given = config.inputs.variables.get(variable.name)
     if given and is_chosen_for_check(given, environment):
         return None
-    for name in (f"TF_VAR_{variable.name}", ANY_VARIABLE):
-        lines = pipeline_lines(tree, stack, name)
-        if lines and not is_outranked(given, lines):
-            return Setter(TrialKind.PIPELINE, lines)
+    lines = pipeline_lines(tree, stack, f"TF_VAR_{variable.name}") + pipeline_lines(tree, stack, ANY_VARIABLE)
+    if lines and not is_outranked(given, lines):
+        return Setter(TrialKind.PIPELINE, lines)
     if is_reusable_module(binder, tree, stack):
         return Setter(TrialKind.CALLER)
     keeps_default = "default" in variable.body and not (given or config.inputs.others)
@@ -35978,7 +36041,7 @@ def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list
     """Return what differs between some old and some new lines, with those that feed them.
 
     1. A line that moves to another file or is repeated changes nothing, also in a new file.
-    2. A value that a matrix gains is another run.
+    2. A value that a matrix gains is another run, and so is one more workspace.
     """
     def by_file_and_name(side: Snapshot, own: Sequence[PipelineLine]) -> dict[Any, list[PipelineLine]]:
         return grouped(with_feeding_lines(side, [each for each in own if each.text]),
@@ -35997,7 +36060,8 @@ def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list
         is_known_value = is_in_new_file and (known >= {*now} or name == ANY_VARIABLE)
         is_repeated = {*then} == {*now} and len(then) < len(now) or is_known_value
         is_in_matrix = all(each.is_in_matrix for side in sides for each in side.get((file, name), ()))
-        is_other_run = is_in_matrix and then and not Counter(then) - Counter(now)
+        has_only_more = then and not Counter(then) - Counter(now)
+        is_other_run = has_only_more and (is_in_matrix or name == WORKSPACE_NAME)
         if then != now and not (is_moved or is_repeated or is_other_run):
             found.append(PipelineEdit(file, name, then, now))
     return found
@@ -42759,16 +42823,15 @@ def alike_left_out(items: Sequence[NotCompared], whole: bool) -> list[NotCompare
                     key=lambda each: (not each.is_risk, production_rank(each.stack)))
     for first, *others in grouped(listed, lambda each: each if whole else (
             each.reason, each.fix)).values():
-        places = [*{left_out_text(each._replace(reason="")) or "the root module": None
+        is_one_stack = all(each.stack == first.stack and each.address for each in (first, *others))
+        places = [*{each.address if is_one_stack else place_in_stack(each.address, each.stack or "."): None
                     for each in (first, *others)}]
-        if others and all(each.stack == first.stack and each.address for each in (first, *others)):
-            places[1:] = [each.address for each in others]
         every = [each.comments for each in (first, *others)]
         comments = first.comments._replace(
             offers=tuple(offer for each in every for offer in each.offers),
             remark=" ".join(dict.fromkeys(each.remark for each in every if each.remark)))
-        found.append(first._replace(stack=".", comments=comments, address=some(places, 2) + (
-            f" ({len(places)} in all)" if len(places) > 2 else "")) if others else first)
+        found.append(first._replace(stack=first.stack if is_one_stack else ".", comments=comments,
+                                    address=some(places, 2)) if others else first)
     return found
 
 

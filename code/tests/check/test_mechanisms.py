@@ -77,7 +77,7 @@ MECHANISMS = {
     "directories_of_block": (empty, "pipelines/new-argument-is-a-risk-only-where-a-step-sets-its-variable"),
     "accept_by_earlier_comments": (empty, "ignore-comments/comment-of-1-9-1-also-accepts-the-loss-in-the-pipeline"),
     # Assumptions
-    "sourced_patterns": (empty, "pipelines/edited-file-that-a-makefile-includes-is-a-risk"),
+    "included_patterns": (empty, "pipelines/edited-file-that-a-makefile-includes-is-a-risk"),
     "is_selected_otherwise": (empty, "data-sources/edited-tag-that-finds-the-subnets-of-a-cluster-is-a-risk"),
     "state_left_by_move": (empty, "terragrunt/moved-unit-whose-state-key-follows-its-path-is-a-risk"),
     "lookups_of_changes": (empty, "data-sources/lookup-of-an-edited-parameter-with-a-one-letter-name-is-a-risk"),
@@ -89,7 +89,7 @@ MECHANISMS = {
     "edited_inputs": (empty, "pipelines/edited-var-option-that-overrides-tfvars-is-a-risk"),
     "pipeline_edits": (empty, "pipelines/reordered-var-files-in-a-makefile-are-a-risk"),
     "with_feeding_lines": (lambda _, lines: lines, "pipelines/edited-input-that-feeds-tf-var-is-a-risk"),
-    "only_checks": (empty, "pipelines/edited-tf-var-in-a-workflow-that-only-validates-passes"),
+    "without_plans": (second, "pipelines/edited-tf-var-in-a-workflow-that-only-validates-passes"),
     "cannot_be_run": (empty, "terragrunt/edited-shared-file-of-a-unit-with-a-missing-module-passes"),
     "may_generate_resources": (empty, "terragrunt/edit-beside-resources-generated-by-run-cmd-is-a-risk"),
     # Doubts

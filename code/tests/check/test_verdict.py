@@ -128,7 +128,8 @@ class NoChangeHasToBeShown(Edited):
 
     def test_a_template_that_breaks_the_plan_is_named(self):
         text = block("x_y.b") + block("aws_instance.a", 'user_data = templatefile("t", { id = x_y.b.id })')
-        for template, told in (("«a¦»", "the file t, which is not there"), ("${«id¦port»}", 'uses "port"'),
+        for template, told in (("«a¦»", "The file t is not there (main.tf:4)"),
+                               ("${«id¦port»}", 'templatefile: vars has no key "port", which t uses'),
                                ("${id«}¦»", "has a syntax error")):
             self.assertIn(told, self.left_out({"main.tf": text, "t": template}))
 
@@ -148,7 +149,7 @@ class NoChangeHasToBeShown(Edited):
         self.assertIn("moved from the type x_y", self.left_out(block("«x_y¦x_z».a") + f"«¦{moved('x_y.a', 'x_z.a')}»"))
 
     def test_a_missing_file_counts_even_in_an_unused_local(self):
-        self.assertIn("the file t", self.left_out({"main.tf": BUCKET + block("locals", 'a = file("t")'), "t": "«a¦»"}))
+        self.assertIn("The file t", self.left_out({"main.tf": BUCKET + block("locals", 'a = file("t")'), "t": "«a¦»"}))
 
     def test_an_edit_behind_a_switch_is_named(self):
         text = block('variable "on"', "default = false") + block("aws_s3_bucket.a", "count = var.on ? 1 : 0", 'bucket = "«a¦b»"')

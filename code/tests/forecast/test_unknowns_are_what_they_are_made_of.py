@@ -213,7 +213,7 @@ class EveryDoubtHasAWayOut(Checked):
             block(f"aws_s3_bucket.a{at + 1}", f"bucket = aws_s3_bucket.a{at}.id") for at in range(9))
         lines = re.findall(r".*That depends on.*", self.compared(text).out.replace("\n    ", " "))
         self.assertEqual(1, len(lines))
-        self.assertRegex(lines[0], r"\(10 in all\).*var\.s")
+        self.assertRegex(lines[0], r"and 8 more: .*var\.s")
 
     def test_an_expression_that_could_never_be_applied_destroys_nothing(self):
         text = block('variable "v"', 'default = ["a"«¦,» "b"]') + block("terraform_data.a", "for_each = toset(var.v)")

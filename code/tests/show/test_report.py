@@ -92,7 +92,7 @@ class AlikeThingsShareALine(Report):
     def test_equal_reasons_do(self):
         calls = ["".join(block(f'module "m{at}"', 'source = "a/b/c"', f'version = "{version}"') for at in range(5))
                  for version in "12"]
-        self.assertIn("  module.m0, module.m1 and 3 more (5 in all): Its source or version has",
+        self.assertIn("  module.m0, module.m1 and 3 more: Its source or version has",
                       self.after({"main.tf": calls[0]}, {"main.tf": calls[1]}).out)
 
     def test_a_long_list_of_unlike_ones_is_cut(self):
@@ -154,8 +154,9 @@ class WhatComesFirst(Report):
         self.assertIn("counts only in the change that adds or edits it", " ".join(text.split()))
 
     def test_a_comment_that_does_not_fit_is_told_why(self):
-        for words, told in (("colour=red", 'unknown filter "colour"'),
-                            ("enviroment=prod", "has environment=prod, but the environment here is default")):
+        for words, told in (("colour=red", 'Unknown filter "colour"'),
+                            ("enviroment=prod", 'Unknown filter "enviroment". Did you mean "environment"? The ignore comment'
+                                                " has environment=prod, but the environment here is default")):
             text = self.compared(f"«¦# minigraph:ignore {words} Empty.\n»" + block("aws_s3_bucket.a", 'bucket = "«a¦b»"')).out
             self.assertIn(told, " ".join(text.split()))
 
