@@ -10847,6 +10847,7 @@ class Move(NamedTuple):
         return "block" if self.is_whole else "object"
 
 
+@cached_by_files
 def moves_in(config: Config, kind: str = "moved") -> dict[Move, Block]:
     """Return the moved blocks of all modules. A "removed" block counts as a move to itself."""
     found = {}
@@ -30330,7 +30331,7 @@ class RepositorySettings:
 SAMPLES = lazy_pattern(r"(^|/)(examples?|tests|\.[^/]+)(/|$)")  # only a unit is a stack in there
 EXAMPLES = lazy_pattern(r"(^|/)(examples?|tests)(/|$)")  # the same without the hidden ones
 TEST_FOLDERS = lazy_pattern(  # one of these may be a stack, but does not show how a module is used
-    r"(?i)(^|/)_?(examples?|samples?|demos?|docs|(terra)?tests?|e2e|fixtures?|testdata)(/|$)")
+    r"(?i)(^|/)_?(examples?|samples?|demos?|docs(?=/.)|(terra)?tests?|e2e|fixtures?|testdata)(/|$)")
 # A module in a matching directory counts as a test or shared code, unless it has a backend. Outside
 # of a LIBRARY of modules, a provider block makes it a stack too.
 NO_STACK = lazy_pattern(r"(modules?|(^|/)test)(/|$)")
@@ -33074,8 +33075,8 @@ def is_applied(binder: Binder, side: Snapshot, place: str) -> bool:
         stack = binder.revisions.in_new(side, place)
         former = binder.in_old(stack) if binder.old.has_files(binder.in_old(stack)) else ""
         files += [each.name for each in binder.bindings(stack, former) if each.is_likely]
-    return not all(TEST_FOLDERS.search(each) or SAMPLE_FILE.search(each)
-                   or re.fullmatch(r"(tflint|tests?|fixtures?)\.tfvars", each) for each in files)
+    return not all(TEST_FOLDERS.search(each) or SAMPLE_FILE.search(each) or "tflint" in each
+                   or each == "test.tfvars" and place in modules_with_examples(side) for each in files)
 
 
 @cached_for_one_command
@@ -35437,13 +35438,13 @@ ANY_VARIABLE, CHOSEN_FILE, WORKSPACE_NAME = "TF_VAR_*", "-var-file", "TF_WORKSPA
 CHOICES_IN_COMMAND = {
     CHOSEN_FILE: lazy_pattern(
         rf"(?:(?:-var-file|-backend-config)[= ]+|\b(?:cp|ln -sf?) (?=.*\.tfvars)){SHELL_WORD}"),
-    WORKSPACE_NAME: lazy_pattern(rf"(?:workspace (?:select|new)|\bworkspace:) +(?:-\S+ +)*{SHELL_WORD}")}
+    WORKSPACE_NAME: lazy_pattern(rf"(?:workspace (?:select|new)|\Aworkspace:) +(?:-\S+ +)*{SHELL_WORD}")}
 COMPUTED_NAME = lazy_pattern(r"TF_VAR_(\w*_)?[${%#]|TF_VAR_[\"']? *([+.,]|\\\()|(s/\^/|prefix\W+)TF_VAR_"
                              r"|(?<![\w-])-var[= ]+[\"'\\]*[${%]")
 WRITTEN_TFVARS = lazy_pattern(  # nobody has to name an .auto.tfvars file in order to read it
     r"((?<![-=\w])>|\btee( -a)? | --?o(ut(put)?)?[= ]|\bdest(ination)?:"
     r"|\b(cp|mv) (\S+://\S+|\W?\$\W*[\w.]+\W*) ) *\S{0,200}\.tfvars(\.json)?(?![\w.])"
-    r"|(write_?[fF]ile|Out-File|(Set|Add)-Content|\bsed (-\w+ )*-\w*i).{0,200}\.tfvars"
+    r"|(write_?[fF]ile|Out-File|(Set|Add)-Content).{0,200}\.tfvars"
     r"|\.tfvars(\.json)?[\"'](, *[\"'][wa]|\)\.write_)|\A(export )?\w+ ?= ?[^\s*]+\.auto\.tfvars")
 ONLY_PRINTING = lazy_pattern(
     r"(?!.*(>(?!&2|>* *\W*GITHUB_STEP_SUMMARY)|[|`]))(- )?(run: )?@?(echo|printf|\$\((info|error|warning))\b")
@@ -35470,20 +35471,20 @@ ONLY_READING = lazy_pattern(  # a command that reads a configuration, and starts
     rf"({SCANNER}|docker run (?!.*\b(terraform|tofu|terragrunt)(:\S+)? )(.* )?{SCANNER}"
     r"|(terraform|tofu)( -chdir=\S+)? (validate|fmt|test)\b)")
 SCANNING_ACTION = rf"""["']?[\w-]+/(action-)?({SCANNERS})(-github)?(-action)?@"""
-# A job that has only these besides neither applies, nor starts something that could.
+# A workflow that has only these besides neither applies, nor starts something that could.
 PREPARING_COMMAND = lazy_pattern(
-    r"(?!.*(`|\$\())(- )?((if|then|else|!|tfcmt .*--) )*((cd|echo|printf|export|set|ls|cat|tee|grep"
-    r"|jq|sed|cut|head|tail|exit|true|mkdir|cp|rm|pwd|gh pr comment|az login)\b|[#\[]|(\d|then|else|fi)\Z"
-    r"|(terraform|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
+    r"(?!.*(`|\$\())((if|then|else|!) )*((cd|echo|export|set|ls|cat|tee|grep|jq|head|tail|exit|true)\b"
+    r"|[#\[]|(\d|then|else|fi)\Z|(terraform|tofu|terragrunt)( -chdir=\S+| run-all)? (init|plan|show|workspace|-*version)\b)")
 PREPARING_ACTION = lazy_pattern(
     rf"""{SCANNING_ACTION}|["']?(actions/(checkout|cache|github-script|upload-artifact)"""
     r"|[\w-]+/(setup-[\w-]+|[\w-]*(comment|slack)[\w-]*|login|auth|configure-aws-credentials)"
-    r"|[\w-]+/(paths-filter|changed-files)|dflook/\w+-(plan|validate|fmt-check))@")
-HANDS_ON = lazy_pattern(  # to another job, or to a step that we cannot read
-    r"(?m)\b(outputs|include|extends|template|task|pipe):|^ +trigger:|^\.\w|: +&\w|dispatch\w*\(|\bexec\b")
-LEAVES_FILE = lazy_pattern(r"-out\b|\bcp |\bsed -i|(>|tee ).*\.(tfvars|env|sh)\b")
-KEEPS_FILES = lazy_pattern(r"artifact|cache[:@/]|publish:|self-hosted|workflow_call|-out[= ]/| apply\b")
-OUTLASTS_STEP = lazy_pattern(r"github_(env|output)|setvariable|workspace |-backend-config")
+    r"|dflook/\w+-(plan|validate|fmt-check))@")
+PLAN_CALL = lazy_pattern(r"(terraform|tofu|terragrunt)\b.{0,200}[ -]plan\b|command: *\W?plan\b")
+MAY_APPLY = lazy_pattern(  # or may start something that does
+    r"(?m)apply|destroy|\b(make|just|task|bash|sh|python3?|npm|npx) [\w./$]|(run:|uses:|^|^ *-) *\./"
+    r"|\.(sh|py|ps1)\b|/workflows/\S+@|\b(include|template):|(terraform|tofu)( -chdir=\S+)? \W?\$")
+OUTLASTS_STEP = lazy_pattern(r"GITHUB_(ENV|OUTPUT)|setvariable|>.*\.tfvars")
+APPLIES_SAVED_PLAN = lazy_pattern(r"(?m)plan_path|\bapply( +-var\S* +\S+| +-(?!var)\S+)* +\W?[\w$.]\S*$")
 
 
 def as_options(found: re.Match[str]) -> str:
@@ -35496,24 +35497,35 @@ def as_yaml_block(found: re.Match[str]) -> str:
     return f"\n{found[1]}    ".join([found[1] + found[2], *re.split(r", *(?=[\w-]+: )", found[3])])
 
 
+def as_var_files(found: re.Match[str]) -> str:
+    """Return an input of a dflook action in which each file is spelled as an option."""
+    return re.sub(r"(?:\$\{\{.*?\}\}|[^\s|>,])+", r"-var-file \g<0>", found[2]) + "\n"
+
+
 # Other ways to set a name. Each has a word that shows it, a pattern, and the usual spelling.
 RESPELLINGS: list[tuple[str, str, str | Callable[[re.Match[str]], str]]] = [
-    ("-var", r"""(?<![\w-])--?var(-file)?(?:["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*|[= ])""", r"-var\1 "),
-    (".tfvars", r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options),
-    (".tfvars", r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options),
+    ("#", r"""(?m)(?<=\S) +# [^"'\n]*$|(?<=:) +#.*""", ""),  # a comment behind a value
+    ("terra|tofu", r"(?<![\w-])--var\b", "-var"),
+    ("-var", r"""(?<![\w-])-var(-file)?(?:["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*|=)""", r"-var\1 "),
+    ("tfvars", r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options),
+    ("tfvars", r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options),
+    ("tfvars", r"\bsed -\w*i(?=.*\.tfvars\b).*?\b(\w+) *= *", r"-var \1="),
     ("dflook/", r"(?m)^( +)variables: *[|>].*\n(?:\1 .*\n?)+", as_options),
-    ("dflook/", r"\b(?:var_file|backend_config\w*):\s*(?:[|>]-?\s*)?", "-var-file "),
+    ("dflook/", r"(?m)^( +)(?:var_file|backend_config\w*):(.*(?:\n\1 .*)*)", as_var_files),
     ("} >>", r"(?m)^.*echo (?=.*\n(?:.*\n){0,50}? *\} >>).*", r"\g<0> >>"),
     (" {", r"(?m)^( *)(-|[\w-]+:) \{ *(?=[\w-]+: )(.*?) *\}\r?$", as_yaml_block),
     ("ENV ", r"(?m)^ENV +(\w+) +", r"\1="),
-    ("defaultValue", r"""\bname: *["'](\w+)["'],""", r"\1="),
-    ("CI_ENVIRONMENT_", r"\benvironment:(?:\s+name:)? +(?=.)", "CI_ENVIRONMENT_NAME=")]
+    ("for ", r"\bfor (\w+) in ", r"\1="),
+    ("parameters", r"\b(?:string|choice)\((?=.*name: *\W(\w+))"  # in Jenkins
+                   r"(?=.*(?:defaultValue|choices): *(\[.*?\]|[^,)]*)).*", r"\1=\2"),
+    ("CI_ENVIRONMENT_", r"\benvironment:(?:\s+name:)? +(?=.)",  # in GitLab
+     "CI_ENVIRONMENT_NAME=CI_ENVIRONMENT_SLUG=environment=")]
 
 
 def in_usual_spelling(text: str) -> str:
     """Return a pipeline file that sets each name as NAME=VALUE, NAME: VALUE or -var NAME=VALUE."""
     for word, pattern, usual in RESPELLINGS:
-        text = re.sub(pattern, usual, text) if word in text else text
+        text = re.sub(pattern, usual, text) if re.search(word, text) else text
     return text
 
 
@@ -35545,7 +35557,7 @@ def script_text(disk: Disk, path: str) -> str:
 
 
 INCLUDED_FILE = lazy_pattern(
-    r"(?m)(?:source|include:?|cat|dotenv:?|-env-file|(?<!\S)\.|local:|template:)[ \t=]+(.*)")
+    r"(?m)(?:\b(?:source|include:?|cat|dotenv:?|env-file|local:|template:)|(?<!\S)\.)[ \t=]+(.*)")
 SHELL_VARIABLE = lazy_pattern(r"\$\{\{.*?\}\}|\$\{.*?\}|\$\(.*?\)|\$[\w@*]+|\*")
 
 
@@ -35554,7 +35566,7 @@ def included_patterns(text: str) -> list[str]:
     """Return a pattern for each file that a pipeline file reads in, such as config/$1.sh."""
     words = (word for line in INCLUDED_FILE.findall(text.lower())
              for word in re.sub("[\"';)]", "", SHELL_VARIABLE.sub(WILDCARD, line)).split()[:1])
-    return [WILDCARD + re.sub(r".*\./", "", word) for word in words if word.strip(f"{WILDCARD}/.")]
+    return [WILDCARD + word.rpartition("./")[2] for word in words if word.strip(f"{WILDCARD}/.")]
 
 
 def files_like(whole: Snapshot, patterns: set[str]) -> set[str]:
@@ -35613,6 +35625,41 @@ def is_named_in_pipeline(side: Snapshot, path: str) -> bool:
     if None in pipeline_files(side).values():
         return True
     return any(word in text for text in pipeline_texts(side).values() for word in (name, *endings))
+
+
+def lines_that_may_apply(text: str) -> list[str]:
+    """Return the lines of a script or a workflow, without the commands and steps that only read."""
+    found: list[str] = []
+    step_indent = math.inf  # that of the settings of a step which uses a scanner
+    for command in re.split(r"(?<!\\)\n", text.replace("\r", "")):
+        indent = len(command) - len(command.lstrip())
+        step_indent = step_indent if indent >= step_indent or not command.strip() else math.inf
+        if step := re.match(rf"([ -]*)uses: *{SCANNING_ACTION}", command):
+            step_indent = len(step[1])
+        if not (ONLY_READING.match(" ".join(command.split())) or step_indent < math.inf):
+            found += map(str.strip, command.split("\n"))
+    return found
+
+
+def commands_of_workflow(text: str) -> Iterator[str]:
+    """Yield each command that the steps of a workflow run."""
+    # What belongs to a key stands further to the right than that key.
+    for step in re.finditer(r"(?m)^([ -]*)run:[ |>+-]*(.*)", text):
+        below = re.compile(rf"(\n( {{{len(step[1]) + 1},}}.*|\s*$))*", re.M).match(text, step.end())
+        assert below
+        script = (step[2] + below[0]).replace("\\\n", " ")
+        yield from filter(None, (" ".join(each.split()) for each in re.split(r"[\n;&|]", script)))
+
+
+@cached_for_one_command
+def only_checks(path: str, text: str) -> bool:
+    """Return whether a file is a workflow in which each step only prepares, reads or plans."""
+    commands = [*commands_of_workflow(text.replace("\r", ""))]
+    keeps_plan = re.search(r"-out\b", text) and re.search("upload-artifact|/cache|self-hosted|-out[= ]/", text)
+    hands_on = keeps_plan or re.search(r"\b(outputs|workflow_call):|dispatch\w*\(|\bexec\b", text)
+    return "/.github/workflows/" in path and bool(commands or "dflook/" in text) and not hands_on and all(
+        ONLY_READING.match(each) or PREPARING_COMMAND.match(each) for each in commands) and all(
+        map(PREPARING_ACTION.match, re.findall(r"\buses: *(.*)", text)))
 
 
 @cached_for_one_command
@@ -35685,8 +35732,7 @@ def reach_of_lines(lines: Sequence[str]) -> list[range]:
             parents[at] = around[-1]
         around.append(at)
     # 2. A line belongs to the innermost block that runs something.
-    is_running = (bool(re.match(r"\s*(- )?(run|steps|script|bash|pwsh|uses):", line))
-                  for line in lines)
+    is_running = (bool(re.match(r"\s*(- )?(run|steps|script|bash):", line)) for line in lines)
     running_before = [0, *accumulate(is_running)]
     reaches = [range(len(lines))] * len(lines)
     for at, end in ends.items():
@@ -35695,41 +35741,6 @@ def reach_of_lines(lines: Sequence[str]) -> list[range]:
         elif at in parents:
             reaches[at] = reaches[parents[at]]
     return reaches
-
-
-def commands_in_yaml(text: str, keys: str) -> Iterator[str]:
-    """Yield each command that stands under one of some keys."""
-    # What belongs to a key stands further to the right than that key, or is a list right below it.
-    for step in re.finditer(rf"(?m)^([ -]*)(?:{keys}):[ |>+-]*(.*)", text):
-        below = re.compile(rf"(\n( {{{len(step[1])}}}[ -].*|\s*$))*", re.M).match(text, step.end())
-        assert below
-        script = (step[2] + below[0]).replace("\\\n", " ")
-        yield from filter(None, (" ".join(each.split()) for each in re.split(r"[\n;&|]", script)))
-
-
-@cached_for_one_command  # both revisions have most of the texts
-def without_plans(path: str, text: str) -> str:
-    """Return a file of GitHub, GitLab or Azure without what only prepares, reads or plans.
-
-    That may be all of it, a job, or a step whose settings end with it.
-    """
-    def only_checks(reach: range) -> bool:
-        block = "\n".join(lines[reach.start:reach.stop]).lower()
-        commands = [*commands_in_yaml(block, "run" if is_github else r"\w*script|bash|pwsh")]
-        checks = re.search(f"dflook/|{SCANNING_ACTION}", block) or any(
-            re.search(r"(terra|tofu).* plan\b", each) or ONLY_READING.match(each) for each in commands)
-        is_step = len(reach) < len(lines) and block.lstrip().startswith("-")
-        hands_on = HANDS_ON.search(block) or is_step and OUTLASTS_STEP.search(block) or (
-            LEAVES_FILE.search(block) and (is_step or KEEPS_FILES.search(text.lower())))
-        return bool(checks and not hands_on) and all(
-            ONLY_READING.match(each) or PREPARING_COMMAND.match(each) for each in commands) and all(
-            map(PREPARING_ACTION.match, re.findall(r"\buses: *(.*)", block)))
-    is_github = "/.github/workflows/" in path
-    if not (is_github or re.search(r"(gitlab|azure|/\.?(ci|pipelines)/)(?!.*atlantis).*\.ya?ml\Z", path)):
-        return text
-    lines = [line for line in text.splitlines() if line.strip()]
-    checking = set().union(*filter(only_checks, {range(len(lines)), *reach_of_lines(lines)}))
-    return "\n".join(line for at, line in enumerate(lines) if at not in checking)
 
 
 def directories_of_line(line: str) -> list[str]:
@@ -35765,19 +35776,20 @@ class PipelineLine(NamedTuple):
     is_option: bool = False  # whether it wins over every tfvars file, as -var does
     stacks: frozenset[str] = frozenset()  # those in which it plainly runs, if not in any
     is_in_matrix: bool = False
-    job: str = ""  # of a workflow, if the value cannot leave that
+    job: str = ""  # of a workflow in which no anchor leads to another job
+    is_for_plan: bool = False  # whether its step, its job or its workflow only plans
 
 
 def variables_in_line(line: str, following: str) -> Iterator[PipelineLine]:
     """Yield what a line hands to Terraform itself."""
     whole = f"{line} {following}" if VALUE_FOLLOWS.search(line) else line
-    call = TERRAFORM_CALL.search(line, max(line.rfind("TF_VAR_"), 0))
-    is_prose = ONLY_PRINTING.match(line) and re.search(r"""(echo|printf) +["']?(?!export )\w+:? """, line)
+    whole = re.sub(r"\b(plan|apply)( -[\w=./-]+)+\Z", r"\1", whole)  # these set no TF_VAR_
+    is_prose = ONLY_PRINTING.match(line) and re.search(r"(echo|printf) +\W?(?!export )\w+:? [^&;]*\Z", line)
     for name in sorted({name for name, _ in HANDED_VARIABLE.findall(line)} - {""}):
         # A line that reads or mentions it shows that something sets it, but not to what.
         is_set_here = re.search(rf"(?<![$({{.])TF_VAR_{name}\b\W{{0,3}}[:=,]|\{{TF_VAR_{name}:?[-=]", line)
-        is_value = is_set_here and not is_prose or whole != line
-        yield PipelineLine(f"TF_VAR_{name}", (line[:call.end()] if call else whole) if is_value else "")
+        is_value = is_set_here and not is_prose or VALUE_FOLLOWS.search(line)
+        yield PipelineLine(f"TF_VAR_{name}", whole if is_value else "")
     for option in dict.fromkeys(each.rstrip(" \\") for each in NEXT_OPTION.split(line)):
         yield from (PipelineLine(f"TF_VAR_{name}", option, is_option=True)
                     for name in sorted({name for _, name in HANDED_VARIABLE.findall(option)} - {""}))
@@ -35819,13 +35831,23 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
 @cached_for_one_command  # both revisions have most of the texts
 def lines_in_text(text: str) -> list[PipelineLine]:
     """Return each line that sets a name before an apply, with its directories as they are written."""
-    text = re.sub(r"""(?m)(?<=\S) +# [^"'\n]*$""", "", in_usual_spelling(text))  # without comments
-    applying = {line.strip() for command in re.split(r"(?<!\\)\n", text.replace("\r", ""))
-                if not ONLY_READING.match(" ".join(command.split())) for line in command.split("\n")}
+    text = in_usual_spelling(text)
+    applying = {*lines_that_may_apply(text)}
     lines = [line for line in text.splitlines() if line.strip()]
     reaches = cache(lambda: reach_of_lines(lines))
     directories = cache(lambda reach: directories_of_block(lines[reach.start:reach.stop]))
-    has_anchors = re.search(r": +&\w", text)
+    has_anchors, has_plan = re.search(r": +&\w", text), "plan" in text
+
+    @cache
+    def only_plans(reach: range) -> bool:
+        block = "\n".join(each for each in lines[reach.start:reach.stop] if each.lstrip()[0] != "#")
+        # What a file of GitLab sets at its top counts for the jobs of other files too.
+        is_global = "\nvariables:" in f"\n{block}" and not re.search(r"(?m)^(steps|jobs|pool):", block)
+        outlasts = len(reach) < len(lines) and OUTLASTS_STEP.search(block)
+        return bool(PLAN_CALL.search(block) and not (is_global or outlasts or MAY_APPLY.search(block)))
+
+    def is_for_plan(at: int) -> bool:
+        return has_plan and (only_plans(range(len(lines))) or only_plans(reaches()[at]))
     found: list[PipelineLine] = []
     keys: list[tuple[int, str]] = []  # each with its depth
     for at, (depth, line) in enumerate(with_depths(lines, is_hcl=False)):
@@ -35842,8 +35864,8 @@ def lines_in_text(text: str) -> list[PipelineLine]:
             following = " ".join(map(str.strip, [*lines[at + 1:at + 2], *below]))
             places = frozenset(directories_of_line(line) or directories(reaches()[at]))
             own[:0] = [each._replace(stacks=places) for each in variables_in_line(line, following)]
-        is_in_job = names[:1] == ["jobs"] and ">" not in line and not has_anchors
-        found += [each._replace(job="".join(names[1:2])) for each in own] if is_in_job else own
+        job = "".join(names[1:2]) if names[:1] == ["jobs"] and not has_anchors else ""
+        found += [each._replace(job=job, is_for_plan=is_for_plan(at)) for each in own]
         if key := re.fullmatch(r"- name: *(\w+)|([\w-]+):( *[|>]-?)?", line):
             keys.append((depth, key[1] or key[2]))
     return found
@@ -35873,11 +35895,10 @@ def lines_by_name(side: Snapshot, with_feeders: bool) -> dict[str, list[Pipeline
     for path, text in pipeline_files(side).items():
         if text is None:
             found.append(PipelineLine(ANY_VARIABLE, "", path))
-        elif SAMPLE_FILE.search(path) or side.is_skipped(path):
-            continue
         elif MAY_PASS_VARIABLE.search(text) or (
                 with_feeders and path not in scripts_apart_from_terraform(side)):
-            found += lines_in_file(side, path, without_plans(f"/{side.whole.name(path)}", text))
+            is_idle = SAMPLE_FILE.search(path) or side.is_skipped(path) or only_checks(path, text.lower())
+            found += [] if is_idle else lines_in_file(side, path, text)
     return grouped(found, lambda each: each.name)
 
 
@@ -35895,10 +35916,11 @@ def may_feed(side: Snapshot, setter: PipelineLine, line: PipelineLine, context: 
     if context in ("inputs", "matrix", "parameters") and file != user:
         called_as = re.sub(r"/action\.ya?ml\Z", "", user.lower()).rpartition("/")[2]
         return called_as in pipeline_texts(side)[file]
-    # 2. A workflow hands its environment to no other, and neither does a job.
+    # 2. A workflow hands its environment to no other, and a job not its env.
     if context == "outputs" or not all("/.github/workflows/" in each for each in (file, user)):
         return True
-    return file == user and (setter.job == line.job or not (setter.job and line.job))
+    is_other_job = setter.job and line.job and setter.job != line.job
+    return file == user and not (is_other_job and re.match(r"(?!run:)[\w-]+: ", setter.text))
 
 
 def with_feeding_lines(side: Snapshot, lines: Sequence[PipelineLine]) -> list[PipelineLine]:
@@ -36036,12 +36058,22 @@ class PipelineEdit(NamedTuple):
     now: tuple[str, ...]
 
 
+@cached_for_one_command
+def gains_unused_plan(revisions: Revisions, file: str) -> bool:
+    """Return whether a pipeline file has more plans than before, and nothing applies what it saves."""
+    texts = pipeline_texts(revisions.new)
+    then, now = pipeline_texts(revisions.old).get(revisions.in_old(file), ""), texts.get(file, "")
+    is_used = re.search(r"-out\b|plan_path", now) and any(map(APPLIES_SAVED_PLAN.search, texts.values()))
+    return len(PLAN_CALL.findall(now)) > len(PLAN_CALL.findall(then)) and not is_used
+
+
 @cached_for_one_command  # most stacks have the same lines
 def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list[PipelineEdit]:
     """Return what differs between some old and some new lines, with those that feed them.
 
     1. A line that moves to another file or is repeated changes nothing, also in a new file.
     2. A value that a matrix gains is another run, and so is one more workspace.
+    3. A new step, job or workflow that only plans changes nothing.
     """
     def by_file_and_name(side: Snapshot, own: Sequence[PipelineLine]) -> dict[Any, list[PipelineLine]]:
         return grouped(with_feeding_lines(side, [each for each in own if each.text]),
@@ -36060,9 +36092,11 @@ def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list
         is_known_value = is_in_new_file and (known >= {*now} or name == ANY_VARIABLE)
         is_repeated = {*then} == {*now} and len(then) < len(now) or is_known_value
         is_in_matrix = all(each.is_in_matrix for side in sides for each in side.get((file, name), ()))
-        has_only_more = then and not Counter(then) - Counter(now)
-        is_other_run = has_only_more and (is_in_matrix or name == WORKSPACE_NAME)
-        if then != now and not (is_moved or is_repeated or is_other_run):
+        fewer, more = Counter(then) - Counter(now), Counter(now) - Counter(then)
+        is_other_run = then and not fewer and (is_in_matrix or name == WORKSPACE_NAME)
+        plans = Counter(text for text, each in zip(now, sides[1].get((file, name), ())) if each.is_for_plan)
+        is_new_plan = more and not (fewer or more - plans) and gains_unused_plan(revisions, file)
+        if then != now and not (is_moved or is_repeated or is_other_run or is_new_plan):
             found.append(PipelineEdit(file, name, then, now))
     return found
 
@@ -50352,6 +50386,9 @@ def main(argv: Sequence[str] | None = None) -> int:
 def command() -> None:
     """Run the program and exit. This is the entry point of the ``minigraph`` console script."""
     gc.disable()  # cuts the CPU time of a large apply by a fifth; memory is freed at exit anyway
+    # CPython maps and unmaps its stack in pieces of 16 KiB, as often as a call crosses the end of
+    # one (push_chunk in Python/pystate.c). A large frame gets a piece with room for all above it.
+    exit_status.__code__ = exit_status.__code__.replace(co_stacksize=2 ** 16)
     leave(exit_status(sys.argv[1:]))
 
 

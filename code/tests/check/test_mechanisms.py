@@ -89,7 +89,7 @@ MECHANISMS = {
     "edited_inputs": (empty, "pipelines/edited-var-option-that-overrides-tfvars-is-a-risk"),
     "pipeline_edits": (empty, "pipelines/reordered-var-files-in-a-makefile-are-a-risk"),
     "with_feeding_lines": (lambda _, lines: lines, "pipelines/edited-input-that-feeds-tf-var-is-a-risk"),
-    "without_plans": (second, "pipelines/edited-tf-var-in-a-workflow-that-only-validates-passes"),
+    "only_checks": (empty, "pipelines/edited-tf-var-in-a-workflow-that-only-validates-passes"),
     "cannot_be_run": (empty, "terragrunt/edited-shared-file-of-a-unit-with-a-missing-module-passes"),
     "may_generate_resources": (empty, "terragrunt/edit-beside-resources-generated-by-run-cmd-is-a-risk"),
     # Doubts
