@@ -957,6 +957,16 @@ def grouped(items: Iterable[Result], key: Callable[[Result], Value]) -> dict[Val
     return groups
 
 
+def grouped_by_each(items: Iterable[Result],
+                    keys: Callable[[Result], Iterable[Value]]) -> dict[Value, list[Result]]:
+    """Return the same where an item has any number of keys, and stands under each of them."""
+    groups: dict[Value, list[Result]] = {}
+    for item in items:
+        for key in keys(item):
+            groups.setdefault(key, []).append(item)
+    return groups
+
+
 def present(**pairs: Value) -> Document:
     """Return the keyword arguments that are not empty. Terraform omits empty fields too."""
     return {key: value for key, value in pairs.items() if value}
@@ -30293,10 +30303,8 @@ class RepositorySettings:
         """Report each pattern that matches none of the stacks, or none of the paths."""
         skips = PatternIndex((each, 0) for each in self.skip)
         used = {each for path in paths if self.skip for each, _ in skips.fitting(self.name_of(path))}
-        named: dict[str, list[str]] = {}  # the stacks that each pattern names
-        for stack in stacks:
-            for pattern in {each for each, _ in self.block_patterns.fitting(self.name_of(stack))}:
-                named.setdefault(pattern, []).append(stack)
+        named = grouped_by_each(stacks, lambda stack: {  # the stacks that each pattern names
+            pattern for pattern, _ in self.block_patterns.fitting(self.name_of(stack))})
         for number, pattern in enumerate(self.skip):
             if pattern not in used:
                 self.report(("skip", number), f'"{pattern}" matches nothing',
@@ -30906,11 +30914,7 @@ class Wiring:
     @cached_property
     def states_by_name(self) -> dict[str, list[tuple[str, StateName]]]:
         """The ``states`` by their name and by their spelling, so that few have to be tried."""
-        found: dict[str, list[tuple[str, StateName]]] = {}
-        for stack, state in self.states:
-            for name in (state.name, state.spelling):
-                found.setdefault(name, []).append((stack, state))
-        return found
+        return grouped_by_each(self.states, lambda each: (each[1].name, each[1].spelling))
 
     def keepers(self, node: str, read: StateName) -> Targets:
         """Return the stacks that keep the state which another one reads."""
@@ -31855,11 +31859,8 @@ class Binder:
         # A directory that has nothing but a backend is a folder of the stack around it.
         working = [stack for stack in whole.layout.stacks
                    if whole.unit_in(stack) or whole.is_working(stack)]
-        found: dict[str, list[str]] = {}
-        for stack in sorted({*working, *filterfalse(whole.has_files, gone)}):
-            for place in (stack, *directories_above(stack)):
-                found.setdefault(place, []).append(stack)
-        return found
+        return grouped_by_each(sorted({*working, *filterfalse(whole.has_files, gone)}),
+                               lambda stack: (stack, *directories_above(stack)))
 
     def scope_of(self, path: str) -> str:
         """Return the nearest directory above a file that has stacks, or ""."""
@@ -31872,12 +31873,8 @@ class Binder:
     @cached_for_one_command
     def by_name(self, scope: str) -> dict[str, set[str]]:
         """Map each name of a directory below a scope to the stacks that it leads to."""
-        found: dict[str, set[str]] = {}
-        for stack in self.below[scope]:
-            for name in stack[len(scope):].split("/"):
-                found.setdefault(name, set()).add(stack)
-        found.pop("", None)
-        return found
+        found = grouped_by_each(self.below[scope], lambda stack: stack[len(scope):].split("/"))
+        return {name: {*stacks} for name, stacks in found.items() if name}
 
     @cached_for_one_command
     def twins(self, scope: str) -> list[dict[str, str]]:
@@ -31949,12 +31946,10 @@ class Binder:
     @cached_property
     def offered(self) -> dict[str, list[str]]:
         """Maps each stack to the files in it, and to the loose ones that can belong to it."""
-        found: dict[str, list[str]] = {}
-        for path in filterfalse(self.claimed.__contains__, self.paths):
+        def takers(path: str) -> set[str]:
             loose = self.loose(path)
-            for stack in {self.scope_of(path), *(loose.eligible if loose else ())}:
-                found.setdefault(stack, []).append(path)
-        return found
+            return {self.scope_of(path), *(loose.eligible if loose else ())}
+        return grouped_by_each(filterfalse(self.claimed.__contains__, self.paths), takers)
 
     def variable_file(self, stack: str, former: str, path: str) -> VariableFile:
         """Return a file that is not one of a stack's own, as that stack sees it."""
@@ -32011,11 +32006,7 @@ class Binder:
     @cached_property
     def changed_by_variable(self) -> dict[str, list[str]]:
         """Maps each variable to the changed files that set it differently now."""
-        found: dict[str, list[str]] = {}
-        for path in filter(self.changed.__contains__, self.paths):
-            for key in self.changed_keys(path):
-                found.setdefault(key, []).append(path)
-        return found
+        return grouped_by_each(filter(self.changed.__contains__, self.paths), self.changed_keys)
 
     def rejected(self, stack: str, former: str) -> list[VariableFile]:
         """Return the files that are in no environment of a stack, though it may use them."""
@@ -32155,12 +32146,8 @@ Holders = Mapping[StateName, Collection[RunSide]]  # the runs of one revision, b
 
 def holders_of(sides: Iterable[RunSide]) -> dict[StateName, list[RunSide]]:
     """Return some runs by their states. One that the pipeline has to name is left out."""
-    found: dict[StateName, list[RunSide]] = {}
-    for side in sides:
-        for state in dict.fromkeys(side.states.values()):
-            if state.told is not StateTold.HARDLY:
-                found.setdefault(state, []).append(side)
-    return found
+    found = grouped_by_each(sides, lambda side: dict.fromkeys(side.states.values()))
+    return {state: own for state, own in found.items() if state.told is not StateTold.HARDLY}
 
 
 def old_side_by_state(new: RunSide, namesake: RunSide | None,
@@ -37077,17 +37064,14 @@ def may_be_one_name(one: str, other: str) -> bool:
 
 
 @cached_for_one_command
-def stacks_by_lookup(side: Snapshot) -> dict[str, dict[str, None]]:
+def stacks_by_lookup(side: Snapshot) -> dict[str, list[str]]:
     """Map each type to the stacks that have a data source of this type."""
-    found: dict[str, dict[str, None]] = {}
-    for stack in sorted(side.stacks):
+    def kinds_in(stack: str) -> Iterator[str]:
         for module in side.modules_in(side.config_of(stack)):
-            kinds = [block.type.removeprefix("data.") for block in module.of_kind("data")]
+            yield from (block.type.removeprefix("data.") for block in module.of_kind("data"))
             if module.incomplete:  # a file that cannot be parsed has no blocks
-                kinds += re.findall(r'\bdata\W+(\w+)', module.own_text)
-            for kind in kinds:
-                found.setdefault(kind, {})[stack] = None
-    return found
+                yield from re.findall(r'\bdata\W+(\w+)', module.own_text)
+    return grouped_by_each(sorted(side.stacks), lambda stack: {*kinds_in(stack)})
 
 
 @cached_for_one_command
@@ -37677,11 +37661,8 @@ class Bookkeeper:
     @cached_property
     def declarers(self) -> dict[str, list[str]]:
         """Maps each variable to the directories here that declare it."""
-        found: dict[str, list[str]] = {}
-        for stack in sorted({*self.new.stacks, *self.new.layout.directories}):
-            for name in self.binder.declared(stack, self.revisions.in_old(stack)):
-                found.setdefault(name, []).append(stack)
-        return found
+        return grouped_by_each(sorted({*self.new.stacks, *self.new.layout.directories}),
+                               lambda each: self.binder.declared(each, self.revisions.in_old(each)))
 
     def declaring(self, path: str, keys: AbstractSet[str]) -> list[str]:
         """Return the stacks near a file that declare one of some variables."""
