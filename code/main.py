@@ -28916,10 +28916,9 @@ def directories_above(path: str) -> Iterator[str]:
 def outermost_settings(directory: str) -> str:
     """Return the highest directory above a unit that has .hcl files. Without git, it is the top."""
     top = directory
-    while directory != os.path.dirname(directory):
+    for place in [*directories_above(directory)][:-1]:
         with suppress(OSError):
-            top = directory if any(name.endswith(".hcl") for name in os.listdir(directory)) else top
-        directory = os.path.dirname(directory)
+            top = place if any(name.endswith(".hcl") for name in os.listdir(place)) else top
     return top
 
 
@@ -31111,11 +31110,7 @@ class ShiftOfOrder(NamedTuple):
 
 def longest_chain(deps: Deps, counted_nodes: AbstractSet[str]) -> int:
     """Return how many of some nodes the longest path of a graph has."""
-    lengths: dict[str, int] = {}
-    for node in itertools.chain.from_iterable(waves(deps)):
-        before = max((lengths[need] for need in deps[node]), default=0)
-        lengths[node] = before + 1 if node in counted_nodes else before
-    return max(lengths.values(), default=0)
+    return int(max(dependent_chains(deps, counted_nodes.__contains__).values(), default=0))
 
 
 @cached_for_one_command
@@ -32257,7 +32252,7 @@ def not_renamed(gone: str, came: str) -> NotCompared:
 def with_moved_files(pairs: list[EnvironmentPair]) -> list[EnvironmentPair]:
     """Join two inferred environments if one file has moved, as from env/ to vars/."""
     def words_of(pair: EnvironmentPair) -> frozenset[str]:
-        return frozenset(path_words(pair.name)) - PLAIN_WORDS
+        return path_words(pair.name) - PLAIN_WORDS
     alike = grouped((each for each in pairs if not (each.old and each.new)), words_of)
     found = {each.name: each for each in pairs}
     for words, rivals in alike.items():
@@ -34360,7 +34355,7 @@ def with_doubts_behind(plan: RealPlan, forecast: Forecast, calls: Sequence[str])
     for side in (forecast.old, forecast.new):
         deps, _ = shared_graph(side.config)
         inside = [node for node in deps if "" in calls or is_part(node, calls)]
-        behind.update(inside, reachable(invert(deps), *inside))
+        behind |= reach_of(side.config, frozenset(inside))
     return with_doubts(plan, lambda change: change.block in behind)
 
 
@@ -34852,9 +34847,9 @@ def shown_by_layers(run: Run, outcomes: list[Outcome]) -> set[tuple[str, Action]
     """Return what the runs do whose files a possible run combines. Others do not speak for it."""
     files = {*run.environment.latest.var_files}
     return {(each.name, each.action) for other in outcomes
-            if other.change and not other.run.is_possible
+            if not other.run.is_possible
             and set() < {*other.run.environment.latest.var_files} < files
-            for each in other.change.plan.changes}
+            for each in other.changes}
 
 
 def shown_by_settings(run: Run, outcomes: list[Outcome]) -> set[tuple[str, Action]]:
@@ -36583,7 +36578,7 @@ def news_of_trial(way: OtherWay, trial: Outcome, shown: set[FateOfBlock]) -> Ite
     """Yield what a trial does that no run before it has ``shown``, and add that to the set."""
     assert trial.forecast
     stakes = stakes_of_trial(way, trial)
-    fates = [each for each in fates_in(trial) if way.blocks is None or each[0] in way.blocks]
+    fates = [each for each in fates_in(trial) if way.counts_for(each[0])]
     news = {block: fate for block, fate in fates if (block, fate) not in shown}
     # So is a loss that another row or an unmet edit decides, even if a run loses the same block.
     if not way.setters:
@@ -37686,9 +37681,8 @@ class Bookkeeper:
         for stack in self.other_stacks:
             if not (is_inside(stack, scope) or self.new.is_declared(stack)):
                 continue
-            former = self.revisions.in_old(stack)
-            listed = StackEnvironments(self.binder, stack,
-                                       former if self.revisions.old.has_files(former) else "")
+            former = self.scales.listing.pairing.in_place(stack)
+            listed = StackEnvironments(self.binder, stack, former)
             is_own = os.path.dirname(path) == stack and self.binder.is_read_always(path)
             if is_own or any(path in listed.paths_in(each) for each in listed.pairs):
                 found |= self.binder.declared_in(self.binder.keys_in(path), stack)
