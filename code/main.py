@@ -30956,10 +30956,7 @@ class Wiring:
         return Targets(None if found else EdgeDoubt.DANGLING, list(map(self.tree.name, found)))
 
 
-@cached_for_one_command
-def wiring_of(tree: Snapshot) -> Wiring:
-    """Return the one Wiring of a snapshot."""
-    return Wiring(tree)
+wiring_of = cached_for_one_command(Wiring)  # the one Wiring of a snapshot
 
 
 def repeated_stacks(tree: Snapshot) -> list[str]:
@@ -31264,7 +31261,7 @@ def places_on_the_way(disk: Disk, path: str) -> frozenset[str]:
         parent, name = os.path.split(each)
         if parent == each:
             continue
-        place = path_in(disk.recalled(real_path, parent), name)
+        place = path_in(disk.recalled(type(disk).real, parent), name)
         if place not in found and disk.is_link(place):  # a loop of links is followed only once
             pending.append(slashed.join(os.path.dirname(place), disk.link_target(place)))
         found.add(place)
@@ -31273,11 +31270,6 @@ def places_on_the_way(disk: Disk, path: str) -> frozenset[str]:
         else:
             pending.append(parent)
     return frozenset(found)
-
-
-def real_path(disk: Disk, path: str) -> str:
-    """Return a full path without links, in the form that ``Disk.recalled`` takes."""
-    return disk.real(path)
 
 
 def is_anything_nearby(read: PathRead) -> bool:
@@ -31503,10 +31495,6 @@ class Revisions:
                  else each for each in found]
         return found + [Touch(path, access) for name, path in names
                         if fits_pattern(PathRead(fixed + rest, access), name)]
-
-    def touches(self, side: Snapshot, stack: str, reads: Iterable[PathRead]) -> list[Touch]:
-        """Return the changed files among what a stack has read on one side."""
-        return surest_first([each for read in reads for each in self.touches_of_read(side, stack, read)])
 
     @cached_for_one_command  # the runs of a stack read mostly the same paths
     def touches_of_read(self, side: Snapshot, stack: str, read: PathRead) -> list[Touch]:
@@ -33425,7 +33413,8 @@ class Observer:
 
     def changed_among(self, side: RunSide, reads: Iterable[PathRead]) -> list[Touch]:
         """Return the changed files among some reads of one side."""
-        return self.revisions.touches(side.tree, side.stack, reads)
+        return surest_first(each for read in reads
+                            for each in self.revisions.touches_of_read(side.tree, side.stack, read))
 
     def may_concern(self, side: RunSide) -> bool:
         """Return False for a run that cannot read a changed file. This only spares work.
