@@ -30884,7 +30884,6 @@ class Wiring:
                     spot = Spot(self.tree.name(file.path), problem.position)
                     self.tree.files.report(spot, problem.summary, problem.detail)
                     yield Need(UNKNOWN, Cause("", "a file has errors", spot))
-        if unit:
             needs = list(unit.needs())
             if with_any_inputs:  # Terragrunt does not order by these, but it reads their outputs
                 other = self.tree.unit_for(stack, ANY_ENVIRONMENT) or unit
@@ -32484,9 +32483,11 @@ class StackEnvironments:
             sureness = Sureness.KNOWN if is_known_run else Sureness.POSSIBLE
             found = [*found, EnvironmentPair("", bare, bare, sureness)]
         # New settings end such doubts at once, or else their author would never see a green check.
+        if self.now or not self.former:
+            return found
         taken = {frozenset(each.latest.var_files) for each in found}
-        return found + [each for each in self.possible_pairs() if not self.now
-                        and frozenset(each.latest.var_files) not in taken]
+        return found + [each for each in self.possible_pairs()
+                        if frozenset(each.latest.var_files) not in taken]
 
     def can_do_without_files(self) -> bool:
         """Return whether the old revision needs none of the variables that its environments set."""
@@ -32514,7 +32515,7 @@ class StackEnvironments:
 
     def possible_pairs(self) -> Iterator[EnvironmentPair]:
         """Yield the environments that the inference has rejected, if both revisions have them."""
-        rejected = self.binder.rejected(self.stack, self.former) if self.former else []
+        rejected = self.binder.rejected(self.stack, self.former)
         needed = self.binder.required(self.stack, self.former) & variables_of(
             file for each in self.bindings for file in each.files)
         choices = combined_bindings(self.bindings)
@@ -32523,8 +32524,6 @@ class StackEnvironments:
         for files in [*(each.files for each in others), *combined_bindings(others)]:
             is_enough = needed <= variables_of(files)
             choices += [files] if is_enough else [each.files + files for each in self.bindings]
-        if not self.former:
-            return
         for names in dict.fromkeys(tuple(dict.fromkeys(file.name for file in files))
                                    for files in choices):
             whole = Environment(" + ".join(names), names)
@@ -33976,10 +33975,9 @@ class SideLoader:
         def releases(calls: Collection[str]) -> list[tuple[str, Release]]:
             return [(call, release) for side in sides
                     for call, release in missing_releases(side).items() if call in calls]
-        changes = outcome.changes if self.downloads else []
-        if not changes:
+        if not (self.downloads and outcome.changes):
             return False
-        calls = {each.block for each in changes
+        calls = {each.block for each in outcome.changes
                  if each.kind == "module" and each.action is not Action.NO_OP}
         calls |= {each.address for each in outcome.not_compared
                   if each.kind is OpenKind.MODULE_TO_FETCH}
@@ -36415,7 +36413,6 @@ class RunToVary(NamedTuple):
     outcome: Outcome
     forecast: Forecast
     met: MetEdits
-    shown: AbstractSet[FateOfBlock]  # by the runs of the stack, and by its trials so far
 
     @property
     def is_telling(self) -> bool:
@@ -36426,7 +36423,7 @@ class RunToVary(NamedTuple):
 
 def trial_of_unmet_edits(run: RunToVary) -> Iterator[OtherWay]:
     """Yield the run with all free variables unknown, for the blocks that no known run explains."""
-    stack, outcome, forecast, met, _ = run
+    stack, outcome, forecast, met = run
     is_settled = stack.listed.then or stack.listed.is_chosen or stack.loader.is_reusable
     free = {} if is_settled or not run.is_telling else free_variables(outcome, forecast)
     sides = forecast.old, forecast.new
@@ -36611,7 +36608,7 @@ def with_other_ways(stack: ComparedStack, met: MetEdits) -> ComparedStack:
               for error in errors_of_forecast(each.forecast)}
     found = {id(each): each for each in stack.outcomes}
     known = cache(lambda: {cause for each in stack.telling_outcomes for cause in causes_of_losses(each)})
-    runs = [RunToVary(stack, each, each.forecast, met, shown) for each in stack.outcomes
+    runs = [RunToVary(stack, each, each.forecast, met) for each in stack.outcomes
             if each.forecast and each.has_both_sides]
     for source, run in product(TRIAL_SOURCES, runs):
         outcome = run.outcome
@@ -37549,10 +37546,10 @@ class Bookkeeper:
         """Return why a file stays open, apart from what the runs that read it leave open."""
         reads = {access for run, access in self.readers.get(path, ()) if not run.is_possible}
         reads.discard(Access.LISTING)  # that shows the name of a file, and not what is in it
-        kind = self.kind_of(path, reads)
         # 1. A run reads the whole file.
-        if kind is not FileKind.SUBMODULE and reads - {Access.VARIABLES}:
+        if reads - {Access.VARIABLES} and not self.revisions.lacks_submodule(path):
             return None
+        kind = self.kind_of(path, reads)
         # 2. Each changed key of a file of variables is for a run, or for nothing at all.
         if kind is FileKind.VARIABLES and not self.open_keys(path):
             return None
@@ -37571,8 +37568,6 @@ class Bookkeeper:
         """Return what a changed file is for. ``reads`` has the ways in which runs surely read it."""
         if self.revisions.lacks_submodule(path):
             return FileKind.SUBMODULE
-        if reads - {Access.VARIABLES}:
-            return FileKind.DATA if is_data_file(path) else FileKind.CONFIGURATION
         if not reads and self.may_move_a_state(path):
             return FileKind.STATE_SETTINGS
         if reads or CHOSEN_FILES.search(path) or self.looks_like_variables(path):
@@ -38334,7 +38329,6 @@ class StackStops:
 
     def __init__(self, revisions: Revisions, directory: str, stack: ComparedStack | None) -> None:
         self.revisions = revisions
-        self.directory = directory
         self.stack = stack
         config = stack.new if stack else load_config(directory, {"": {}})
         self.comments = IgnoreComments(config, stack.old if stack else None,
@@ -38380,8 +38374,7 @@ class StackStops:
     def review(self) -> Reviewed:
         """Return the findings that are left and the errors. One that several runs have stands once."""
         stack = self.stack
-        if not stack or stack.pair.is_possible:
-            return self.result
+        assert stack
         alike = grouped(self.found.left(), lambda each: (
             each.finding._replace(message="") if each.environment is not None else each.finding,
             each.finding.advice.objects, each.environment is None)).values()
