@@ -33606,10 +33606,10 @@ class BlockUses:
     For data.terraform_remote_state.net.outputs["id"], that is the path ("outputs", "id").
     """
 
-    def __init__(self, address: str, local_values: Mapping[str, Value]) -> None:
+    def __init__(self, address: str, local_values: Iterable[Block] = ()) -> None:
         self.names = tuple(address.split("."))
         self.aliases: dict[str, Path] = {}  # the locals that are nothing but a part of the block
-        trees = {name: tree_of(written) for name, written in local_values.items()}
+        trees = {each.address: tree_of(each.body[each.name]) for each in local_values}
         while found := {name: path for name, tree in trees.items() if name not in self.aliases
                         and (path := self.path_of(tree, {})) is not None}:
             self.aliases.update(found)
@@ -33676,8 +33676,7 @@ class BlockUses:
 @cached_for_one_command
 def parts_used(module: Config, address: str, with_guarded: bool = True) -> list[Path]:
     """Return each part of a block whose value its module uses. A depends_on takes no value."""
-    uses = BlockUses(address, {each.address: each.body[each.name]
-                               for each in module.of_kind("local")})
+    uses = BlockUses(address, module.of_kind("local"))
     bodies = [{name: written for name, written in each.body.items() if name != "depends_on"}
               for each in [*module.blocks.values(), *module.others]
               if each.address not in uses.aliases]
@@ -33709,11 +33708,10 @@ def strict_reads(root: Config, unit: Unit | None, known: AbstractSet[str]) -> li
                    if each.type == "data.terraform_remote_state" and "defaults" not in each.body]
         blocks = [each for each in config.blocks.values()
                   if sources and config.body_text(each) not in known]
-        local_values = {each.address: each.body[each.name] for each in config.of_kind("local")}
         if not blocks:
             continue
         for source in sources:
-            uses = BlockUses(source, local_values)
+            uses = BlockUses(source, config.of_kind("local"))
             found += [OutputRead(source, output_on(path), block.spot, config is root and not (
                 repetition_of(block) or "dynamic" in block.body))
                 for block in blocks for path in uses.paths_in(tree_of(block.body), False)]
@@ -33723,7 +33721,7 @@ def strict_reads(root: Config, unit: Unit | None, known: AbstractSet[str]) -> li
         for file, label in product(unit.files, unit.labelled("dependency")):
             inputs = tree_of(file.body.get("inputs"))
             found += [OutputRead(f"dependency.{label}", output_on(path), None, True)
-                      for path in BlockUses(f"dependency.{label}", {}).paths_in(inputs, False)]
+                      for path in BlockUses(f"dependency.{label}").paths_in(inputs, False)]
     return [each for each in found if each.output]
 
 
@@ -35197,9 +35195,8 @@ class ComparedStack:
     def not_compared(self) -> list[NotCompared]:
         """All that is open, each with the changed files that it leaves open."""
         loader = self.loader
-        everywhere = [touch for each in self.outcomes for touch in each.touches]
-        parts = [(part, everywhere, "") for part in [*loader.failures.values(), *self.parts]]
-        parts += [(part, each.touches, each.run.environment.name)
+        parts = [(part, self.outcomes, "") for part in [*loader.failures.values(), *self.parts]]
+        parts += [(part, [each], each.run.environment.name)
                   for each in self.outcomes for part in each.not_compared]
         # One that several runs have stands once, with the stakes of them all.
         alike = grouped((each for each in parts if not loader.has_failed(each[0])),
@@ -35207,8 +35204,8 @@ class ComparedStack:
                                                       failing_blocks=()))
         found = []
         for part, same in alike.items():
-            files = {file for each, touches, _ in same
-                     for file in each.files or files_behind(touches)}
+            files = {file for each, outcomes, _ in same
+                     for file in each.files or files_behind(outcomes)}
             stakes = (self.placed(stake, name) for each, _, name in same for stake in each.at_stake)
             failing = {block for each, _, _ in same for block in each.failing_blocks}
             found.append(part._replace(files=tuple(sorted(files)), failing_blocks=tuple(sorted(failing)),
@@ -35377,10 +35374,11 @@ def rows_to_paste(stacks: Collection[ComparedStack]) -> Advice:
     return advice.with_pastes(Paste(side.shown(settings.path), line, text)) if is_first or begun else advice
 
 
-def files_behind(touches: Sequence[Touch]) -> set[str]:
-    """Return the changed files that a run reads, or else those that are only near it."""
+def files_behind(outcomes: Iterable[Outcome]) -> tuple[str, ...]:
+    """Return the changed files that some runs read, or else those that are only near them."""
+    touches = [touch for each in outcomes for touch in each.touches]
     read = {each.file for each in touches if each.access.is_seen or each.access.is_hidden}
-    return read or {each.file for each in touches}
+    return tuple(sorted(read or {each.file for each in touches}))
 
 
 # --- what a pipeline sets ---------------------------------------------------------------
@@ -36675,7 +36673,7 @@ def lacking_variables(listing: RunListing, stacks: Collection[ComparedStack]) ->
                 OpenKind.LACKING_VALUE, run.environment.name, f"Nothing here gives it {names}, so"
                 " its plan fails unless the pipeline does.", "Set it in a tfvars file. If the"
                 " pipeline does set it, pass it here too, with -var or TF_VAR_.", stack.name,
-                tuple(sorted(files_behind(outcome.touches))),
+                files_behind([outcome]),
                 stakes=(Stake("", Harm.PLAN_MAY_FAIL, stack.name, run.environment.name),))
 
 
@@ -36779,7 +36777,6 @@ def owed_outputs(listing: RunListing, stacks: Collection[ComparedStack]) -> Iter
         seen, supposed, stakes = outputs_owed_by(listing.revisions, stack, outcomes,
                                                  blocks.get(stack.name, {}))
         if users := sorted(name for name, names in seen.items() if names):
-            files = files_behind([touch for each in outcomes for touch in each.touches])
             behind = reachable(readers_by_name(new, readers), *users) - {stack.name, *users}
             later = some_with_production(sorted(behind), 5)
             is_unsure = any(each.kind in UNSURE_OF_OUTPUTS for each in stack.not_compared)
@@ -36790,7 +36787,7 @@ def owed_outputs(listing: RunListing, stacks: Collection[ComparedStack]) -> Iter
                 f" {'may change' if is_unsure else verb}, which may affect"
                 f" {some_with_production(users, 5)}{later and f', and then {later}'}.",
                 f"Check what the new value does in {some_with_production(users, 3)}, and read that plan before you apply it.",
-                stack.name, tuple(sorted(files)),
+                stack.name, files_behind(outcomes),
                 stakes=tuple(stakes), supposed=tuple(supposed),
                 blocks=tuple(f"output.{name}" for name in read))
 
@@ -36907,7 +36904,7 @@ def outputs_read(side: Snapshot, reader: str, blocks: set[str], outputs: set[str
     # 2. The references tell the rest. One that does not lead into one output may use any too.
     found: set[str] = set()
     for address in blocks:
-        found.update(map(output_on, BlockUses(address, {}).paths_in(of_unit, with_guarded)))
+        found.update(map(output_on, BlockUses(address).paths_in(of_unit, with_guarded)))
         for config in (each for each in modules if address in each.blocks):
             found.update(map(output_on, parts_used(config, address, with_guarded)))
     return outputs if "" in found else found
@@ -37211,7 +37208,7 @@ def lookups_of_changes(listing: RunListing, stacks: Collection[ComparedStack]) -
     """Yield the lookups that the runs of some stacks break, each with the files behind that."""
     runs = ((stack, each) for stack in stacks for each in stack.outcomes if each.run.new)
     for stack, outcome in runs:
-        files = tuple(sorted(files_behind(outcome.touches)))
+        files = files_behind([outcome])
         environment = outcome.run.environment.short_name
         told: set[tuple[str, str, str]] = set()  # a trial adds only the lookups that its run leaves alone
         for values, way in [(None, outcome), *outcome.trials]:
@@ -37746,10 +37743,9 @@ class Bookkeeper:
         for stack, driver in product(self.stacks, DRIVERS):
             if driver.marker and any(stack.new.of_kind("variable")) and (
                     self.is_marked(driver, stack.pair.stack)):
-                files = files_behind([touch for each in stack.outcomes for touch in each.touches])
                 yield NotCompared(OpenKind.OTHER_TOOL, "", "It may get its variables from"
                                   f" {driver.name}, whose files minigraph does not read.",
-                                  stack=stack.name, files=tuple(sorted(files)))
+                                  stack=stack.name, files=files_behind(stack.outcomes))
 
     def ledger(self, parts: Sequence[NotCompared], left_to_others: Collection[str]) -> Ledger:
         """Return the account of each changed file. ``parts`` is what the runs leave open."""
@@ -38541,10 +38537,9 @@ class StackStops:
         short_names = self.stack.short_names
         runs = some([*dict.fromkeys(short_names.get(each.environment, each.environment) or UNNAMED
                                     for each in stakes)], 3)
-        files = files_behind([touch for each in self.stack.outcomes for touch in each.touches])
         part = NotCompared(OpenKind.POSSIBLE_RUN, stakes[0].what,
                            f"It may also be lost in another run: {runs}.", Remedy.PLAN,
-                           self.stack.name, tuple(sorted(files)), stakes=tuple(stakes))
+                           self.stack.name, files_behind(self.stack.outcomes), stakes=tuple(stakes))
         return self.risk_of(part, [rule, *RULES_OF_OTHER_RUNS])
 
 
