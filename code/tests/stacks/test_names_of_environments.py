@@ -100,6 +100,11 @@ class TheOption(TwoEnvironments):
                       'Error: There is no environment "prd". Did you mean "prod"? Known environments: dev, prod.')
         self.assertIn("cannot be used together", self.told("order", "-environment=dev", "-var-file=x"))
 
+    def test_the_fallback_of_a_workspace_table_is_not_listed(self):
+        name = 'lookup({ live = "a", test = "b" }, terraform.workspace, "c")'
+        self.files({"w/main.tf": block("aws_s3_bucket.a", f"bucket = {name}")})
+        self.assertIn("Known environments: live, test.", run(self.path("w"), "order", "-environment=x").err)
+
     def test_the_settings_and_the_tables_of_a_unit_give_names_too(self):
         self.files({".minigraph.hcl": block('environment "live"', 'stacks = ["stacks/db"]', 'vars = { name = "a", n = 2 }'),
                     "unit/main.tf": STACK,
