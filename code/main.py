@@ -16688,7 +16688,7 @@ class Apply:
 # Other parts use only these names:
 #   the record:    Action, Tool, Planned, Difference, PlanSource, RealPlan, AskedChange, Doubt,
 #                  BLOCK_DELETED, OWN_ACTIONS, ADDED_TAGS, as_planned, notes_on, CUT_SHORT,
-#                  INCOMPLETE, OTHER_KEYS
+#                  INCOMPLETE, OTHER_KEYS, marked_paths
 #   making one:    failure_text, read_real_plan, own_record, destroying_all, completed_text,
 #                  with_state_from_files, planned_inputs, tool_of, ANY_TOOL,
 #                  with_refreshed_dependencies, read_plan_text, as_update
@@ -17332,13 +17332,9 @@ def shown_change(item: Document) -> Planned:
         spelled=spelled)
 
 
-def marked_paths(mask: Value, path: Path = ()) -> Iterator[Path]:
-    """Yield the paths at which a mask such as after_sensitive is true."""
-    if mask is True:
-        yield path
-    if isinstance(mask, COLLECTIONS):
-        for step, inner in pairs_of(mask):
-            yield from marked_paths(inner, (*path, step))
+def marked_paths(mask: Value) -> list[Path]:
+    """Return the paths at which a mask such as after_sensitive is true."""
+    return [path for path, part in written_parts(mask) if part is True]
 
 
 def with_later(value: Value, unknown: Value) -> Value:
@@ -41204,11 +41200,6 @@ def sensitive_part(type_name: str, attributes: Attributes | None,
     return marked_part(with_marks(attributes, hidden))
 
 
-def under_mask(value: Value, mask: Value) -> Value:
-    """Return a value with the marks that ``marked_part`` has found in it."""
-    return with_marks(value, [path for path, part in written_parts(mask) if part is True])
-
-
 def object_head(address: str, provider: str) -> Document:
     """Return the JSON fields that identify a resource. ``provider`` is in state file syntax."""
     where = read_address(address)
@@ -41881,7 +41872,7 @@ def object_text(form: Document) -> str:
     if "deposed_key" in form:
         remark = f" (deposed object {form['deposed_key']})"
     block = "data" if form["mode"] == "data" else "resource"
-    values = under_mask(form["values"], form["sensitive_values"])
+    values = with_marks(form["values"], marked_paths(form["sensitive_values"]))
     rows = [Row(name, value, value) for name, value in sorted(values.items())
             if unmarked(value) is not None]
     heading = f'{block} "{form["type"]}" "{form["name"]}" {{'
