@@ -19351,12 +19351,9 @@ class Losses:
                 Message(what, f"{some(steps, 2)}."),
                 "Undo the edit. First change count to for_each, with a moved block for each"
                 " index. Then edit the list.", row[0])
-        groups: dict[tuple[str, str], list[Address]] = {}
-        for each in [*self.gone, *self.replaced]:
-            change = self.changes[each]
-            reason = "" if each in self.gone else replacement_reason(change)
-            if each not in told and self.is_holder(each):
-                groups.setdefault((each.block, reason), []).append(each)
+        untold = [each for each in [*self.gone, *self.replaced] if each not in told]
+        groups = grouped(filter(self.is_holder, untold), lambda each: (
+            each.block, "" if each in self.gone else replacement_reason(self.replaced[each])))
 
         def data_loss(reason: str, lost: list[Address]) -> Located:
             claim = f"{lost[0]} is {'replaced' if reason else 'destroyed'}"
@@ -22266,8 +22263,7 @@ def no_longer_ignored(old: Body, new: Body) -> list[Path]:
     if () in then:
         then = {(name,) for name in new if name not in META_ARGUMENTS}
         then |= {each.labels for each in nested_blocks(new, "dynamic", 1)}
-    return sorted((path for path in then - {("dynamic",)}
-                   if not any(path[:len(each)] == each for each in now)), key=str)
+    return sorted((path for path in then - {("dynamic",)} if not is_under(path, now)), key=str)
 
 
 # The cloud chooses ids such as vol-0a1b2c3d, Z1D633PJN98FT9 or a UUID, and those tell of no name.
@@ -41520,8 +41516,7 @@ def line_changes(old: list[str], new: list[str]) -> list[str]:
             lines += [f"  - {line[4:]}" for line in there]
             lines += [f"  + {line[4:]}" for line in new[first:last]]
         elif len(there) > 6:
-            hidden = f"    # ({len(there) - 4} unchanged lines hidden)"
-            lines += [*there[:2], hidden, *there[-2:]]
+            lines += [*there[:2], *unchanged_note(len(there) - 4, "line"), *there[-2:]]
         else:
             lines += there
     return lines
@@ -42014,7 +42009,6 @@ def short_wave(wave: list[str]) -> list[str]:
 
 def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
     """List one module's nodes as wrapped lines. Truncate a long list unless ``whole`` is true."""
-    import textwrap
     names = []
     before = ""
     for node in nodes:
@@ -42024,9 +42018,7 @@ def module_lines(module: str, nodes: list[str], whole: bool) -> list[str]:
         names.append(name[len(kind):] if dot and kind == before else name)
         before = "" if kind == "module" else kind
     indent = "    " if module else "  "
-    lines = textwrap.wrap(", ".join(name.replace(" ", "\0") for name in names), WIDTH,
-                          initial_indent=indent, subsequent_indent=indent,
-                          break_long_words=False, break_on_hyphens=False)
+    lines = wrapped(", ".join(name.replace(" ", "\0") for name in names), indent).split("\n")
     if len(lines) > MOST_LINES and not whole:
         kept = "\n".join(lines[:MOST_LINES]).rstrip(",")
         if len(kept.rpartition("\n")[2]) > WIDTH - len(" and 1000 more"):
@@ -47196,10 +47188,7 @@ def refuse_output_path(context: Setting, name: str, starts: tuple[bytes, ...]) -
 
 def first_bytes(path: str) -> bytes:
     """Return the first bytes of a regular file, or b"" if there is no such file."""
-    if not os.path.isfile(path):
-        return b""
-    with open(path, "rb") as file:
-        return file.read(len(PLAN_START))
+    return read_bytes(path, len(PLAN_START)) if os.path.isfile(path) else b""
 
 
 # --- commands that show something -----------------------------------------------------
@@ -50069,9 +50058,7 @@ def is_address_in(directory: str, name: str) -> bool:
     """Return whether a name can mean a block of the stack in a directory, or a stack below it."""
     below = stacks_below(directory)
     deps = below.deps if below else config_graph(load_config(directory))[0]
-    with suppress(ConfigError):
-        return bool(named_nodes(name, deps))
-    return False
+    return has_name(deps, Causes(), name)
 
 
 def asked_place(command: str, directory: str, argument: str, options: Document,
