@@ -42292,11 +42292,6 @@ class BlastRadius(NamedTuple):
                 cut_short(blocks, MOST_CHANGE_LINES, whole),
                 "Changed outputs": cut_short(outputs, MOST_CHANGE_LINES, whole)}
 
-    def lines(self, whole: bool) -> list[str]:
-        """Return it as text."""
-        return [line for title, items in self.sections(whole).items()
-                for line in titled(f"{title}:", items)]
-
     def document(self) -> Document:
         """Return the keys that it adds to a JSON answer."""
         return {"outputs": [each._asdict() for each in self.outputs],
@@ -42476,10 +42471,10 @@ class ReviewAnswer(NamedTuple):
                       *(each for each in self.named_changes if each.stays_behind)]
             body = report_lines(self.shown(whole), listed, self.told_parts, whole,
                                 lambda where, _: f"Destroyed{where}:")
-            body += self.radius.lines(whole) if self.radius else []
+            body += titled_lists(self.radius.sections(whole)) if self.radius else []
             if shifts := shift_lines(self.shifts, whole):
                 body += [*map(wrapped, shifts), ""]
-        return text_of([*self.head(whole), *accepted_lines(self.used, whole), *body,
+        return text_of([*self.head(whole), *titled_lists(accepted_items(self.used, whole)), *body,
                         *used_lines(self.used, whole), wrapped(self.summary(whole))])
 
     def document(self, whole: bool) -> Document:
@@ -42593,10 +42588,9 @@ def accepted_items(used: InputsUsed, whole: bool) -> dict[str, list[str]]:
     return found
 
 
-def accepted_lines(used: InputsUsed, whole: bool) -> list[str]:
-    """Return what is accepted, under its titles."""
-    return [line for title, items in accepted_items(used, whole).items()
-            for line in titled(f"{title}:", items)]
+def titled_lists(lists: Mapping[str, Iterable[str]]) -> list[str]:
+    """Return the lines of some lists, each under its title."""
+    return [line for title, items in lists.items() for line in titled(f"{title}:", items)]
 
 
 def used_lines(used: InputsUsed, whole: bool) -> list[str]:
@@ -43406,10 +43400,9 @@ def pass_line(answer: ReviewAnswer, rows: Sequence[EnvironmentRow], whole: bool)
     return f"\n{markdown_text(' '.join(told))}\n"
 
 
-def accepted_sections(answer: ReviewAnswer, whole: bool) -> list[Section]:
-    """Return what is accepted or suppressed, under its titles."""
-    return [(f"\n**{title}**\n\n", [*items_markdown(items)])
-            for title, items in accepted_items(answer.used, whole).items()]
+def titled_sections(lists: Mapping[str, Iterable[str]]) -> list[Section]:
+    """Return a section for each of some lists, under its title."""
+    return [(f"\n**{title}**\n\n", [*items_markdown(items)]) for title, items in lists.items()]
 
 
 def comment_sections(answer: ReviewAnswer, whole: bool) -> tuple[list[Section], list[Section]]:
@@ -43420,7 +43413,7 @@ def comment_sections(answer: ReviewAnswer, whole: bool) -> tuple[list[Section], 
     findings = [finding_markdown(group, edits, whole)
                 for group in findings_by_weight(answer.shown(whole), whole)]
     risks = risks_markdown([each for each in answer.told_parts if each.is_risk], whole)
-    accepted = accepted_sections(answer, whole)
+    accepted = titled_sections(accepted_items(answer.used, whole))
     most = len(findings) + len(risks) if whole else MOST_PARAGRAPHS
     most_rows = len(lines) if whole else MOST_ROWS
     shown: list[Section] = [*accepted, (head, lines[:most_rows]), ("", findings[:most]),
@@ -43434,8 +43427,7 @@ def comment_sections(answer: ReviewAnswer, whole: bool) -> tuple[list[Section], 
         folded = [(head, lines if len(lines) > 1 else [])]
     shown.append(("", [f"\n{markdown_text(each)}\n" for each in shift_lines(answer.shifts, whole)]))
     if answer.radius:
-        shown += [(f"\n**{title}**\n\n", [*items_markdown(items)])
-                  for title, items in answer.radius.sections(whole).items()]
+        shown += titled_sections(answer.radius.sections(whole))
     if chosen := answer.facts.get("environment"):
         shown.append(("", [f"\nThis is only about the environment {markdown_text(chosen)}.\n"]))
     return shown, folded + detail_sections(answer, rows, whole)
@@ -43496,7 +43488,7 @@ def render_markdown(answer: ReviewAnswer, whole: bool) -> str:
         heading = answer.summary(whole).rstrip(".")
         shown: list[Section] = [("", (finding_markdown(group, {}, whole)
                                       for group in alike(answer.shown(whole))))]
-        shown += accepted_sections(answer, whole)
+        shown += titled_sections(accepted_items(answer.used, whole))
         folded: list[Section] = []
     else:
         shown, folded = comment_sections(answer, whole)
@@ -48880,12 +48872,12 @@ def whole_diff(context: Setting, revisions: Revisions, since: str) -> DiffAnswer
     report = report_lines(without_errors(failures_in(answer, answer.stacks)), answer.changes_to_list,
                           answer.told_parts, whole, partial(forecast_heading, since))
     report += [] if changes or left_out or not (own or change.stacks) else ["No resource changes."]
-    report += answer.radius.lines(whole) if answer.radius else []
+    report += titled_lists(answer.radius.sections(whole)) if answer.radius else []
     if since == PRESENT_FILES:  # no edge can have changed
         order = []
         report = text_of(report).rstrip().splitlines()
-    lines = [*answer.head(False), *accepted_lines(answer.used, whole), *report, *order,
-             *["", *used_lines(answer.used, whole)][:-1]]
+    lines = [*answer.head(False), *titled_lists(accepted_items(answer.used, whole)), *report,
+             *order, *["", *used_lines(answer.used, whole)][:-1]]
     forecast = forecast_document(changes, left_out, answer.shown(False), answer.stakes)
     return DiffAnswer({**document, **forecast, **used_document(answer.used),
                        **(answer.radius.document() if answer.radius else {})}, lines, errors)
