@@ -49456,7 +49456,7 @@ def chosen_part(drawn: Drawn, options: Document, focus: Sequence[set[str]] = ())
     if focus:
         near = near_nodes(part.deps, set().union(*focus) - part.excluded,
                           options["depth"] or len(part.deps), part.deps.keys() & part.joins,
-                          options["direction"] or DIRECTIONS)
+                          [options["direction"]] if options["direction"] else DIRECTIONS)
         part = part._replace(deps=within(part.deps, near))
     return part
 
@@ -49634,14 +49634,9 @@ def waiting_time(text: str) -> float:
     return parse_duration(text.removeprefix("+"))
 
 
-def failing_verdict(text: str) -> str:
-    """Parse the value of -fail-on."""
-    return {"fail": "fail", "risk": "risk"}[text]
-
-
-def focus_directions(text: str) -> tuple[str, ...]:
-    """Parse the value of -direction."""
-    return {each: (each,) for each in DIRECTIONS}[text]
+def one_of_choices(option: str, text: str) -> str:
+    """Parse the value of an option that takes only its CHOICES."""
+    return {each: each for each in CHOICES[option]}[text]
 
 
 def module_depth(text: str) -> int:
@@ -49665,31 +49660,31 @@ class Option(NamedTuple):
 
 OPTIONS = {
     "all": Option("Show everything: all names, all paths, minor findings"),
-    "auto-approve": Option("Accepted for scripts; minigraph never asks", "=true", True, yes_or_no),
-    "backend": Option("Do not look where the state is", "=false", True, yes_or_no),
+    "auto-approve": Option("Accepted for scripts; minigraph never asks", "=true", True),
+    "backend": Option("Do not look where the state is", "=false", True),
     "backend-config": Option("Refused for a local backend; write it there", "=TEXT", [], str),
     "backup": Option("Where to keep the old state; - for no backup", "=FILE", "", str),
     "compact-warnings": Option("Show only the first line of each warning"),
     "depth": Option("With -focus: at most N arrows away; all by default", "=N", 0, whole_number),
     "destroy": Option("Plan to destroy all objects"),
     "detailed-exitcode": Option("Exit with 2 if there are changes"),
-    "direction": Option("With -focus: only its dependencies or its dependents", "=SIDE", (),
-                        focus_directions),
+    "direction": Option("With -focus: only its dependencies or its dependents", "=SIDE", "",
+                        partial(one_of_choices, "direction")),
     "draw-cycles": Option("Draw a graph even if it has cycles, with their edges red"),
     "dry-run": Option("Only show what would happen to the state"),
     "environment": Option("Use this environment, such as prod", "=NAME", "", str),
     "exclude": Option("All except this and what needs it; can be repeated", "=ADDRESS", [], str),
     "fail-on": Option("For a change: exit with 3 if unchecked parts risk a loss",
-                      "=risk", "fail", failing_verdict),
+                      "=risk", "fail", partial(one_of_choices, "fail-on")),
     "focus": Option("Only what this needs and what needs it; can be repeated", "=ADDRESS", [],
                     typed_path),
     "format": Option("What to print: {}", "=FORMAT", "", str),
     "from-module": Option("", "=SOURCE", "", str),
     "full": Option("Show every block and edge, also blocks without instances"),
     "get": Option("With -since: let tofu fetch the modules of the change"),
-    "input": Option("Accepted for scripts; minigraph never asks", "=false", True, yes_or_no),
+    "input": Option("Accepted for scripts; minigraph never asks", "=false", True),
     "json": Option("Print JSON, for other programs to read"),
-    "lock": Option("Do not lock the state", "=false", True, yes_or_no),
+    "lock": Option("Do not lock the state", "=false", True),
     "lock-timeout": Option("Wait this long if another process holds the lock",
                            "=10s", 0.0, waiting_time),
     "module-depth": Option("Collapse the modules below this depth; 0 is all", "=N", None,
@@ -49699,8 +49694,7 @@ OPTIONS = {
     "parallelism": Option("At most N steps at once; 10 by default", "=N", 0, whole_number),
     "plan": Option("Read a plan: saved, JSON or text; - is stdin", "=FILE", "", str),
     "raw": Option("Print the text itself, without quotes or line break"),
-    "refresh": Option("Trust the state, without checking the real objects",
-                      "=false", True, yes_or_no),
+    "refresh": Option("Trust the state, without checking the real objects", "=false", True),
     "refresh-only": Option("Only update the state to match the real objects"),
     "replace": Option("Replace this even if nothing changed; can be repeated", "=ADDRESS", [], str),
     "since": Option("Report on the changes since this git revision", "=REVISION", "", str),
@@ -49723,7 +49717,7 @@ OPTIONS_OF_INIT = {
     "test-directory": Option(NOTHING_TO_DO, "=DIR", "", str),
     "lockfile": Option(NOTHING_TO_DO, "=MODE", "", str),
     "plugin-dir": Option(NOTHING_TO_DO, "=DIR", [], str),
-    "get": Option("Succeed even if a module is missing", "=false", True, yes_or_no)}
+    "get": Option("Succeed even if a module is missing", "=false", True)}
 GIVING_VALUES = "environment var var-file"
 FINDING_STATE = "state var var-file"  # the path of the local backend may come from a variable
 LOCKING = f"{FINDING_STATE} lock lock-timeout"
