@@ -18311,9 +18311,7 @@ def completed_text(plan: RealPlan, config: Config, old: Config | None) -> RealPl
     deps, _ = shared_graph(config)
     lacking = [each.name for each in plan.changes
                if not each.action.removes and each.block not in deps]
-    if lacking:
-        plan = plan._replace(lacking=lacking)
-    plan = plan._replace(changes=list(map(with_hidden_rest, changes)),
+    plan = plan._replace(changes=list(map(with_hidden_rest, changes)), lacking=lacking,
                          source=plan.source._replace(has_files=True, has_outline=True))
     return with_state_from_files(plan, old or config, config)
 
@@ -23856,8 +23854,7 @@ class WorstCase:
 
     def stakes_of(self, *blocks: str) -> tuple[Stake, ...]:
         """Return what is at stake if the doubts about some blocks come true, those blocks first."""
-        behind = reachable(self.needed_by, *self.unvouched.intersection(blocks)) if (
-            self.stakes and not self.unvouched.isdisjoint(blocks)) else set()
+        behind = reachable(self.needed_by, *self.unvouched & {*blocks}) if self.stakes else set()
         reached = dict.fromkeys([*sorted(blocks), *sorted(behind)])
         return tuple(self.stakes[block] for block in reached if block in self.stakes)
 
@@ -28026,8 +28023,6 @@ class StackFindings:
         for environment, way in self.ways.items():
             facts = way.facts
             intended = intended_removals(facts.root.config)
-            if not intended:
-                continue
             for change in facts.plan.changes:
                 is_removed = change.action is Action.DELETE and is_part(change.block, intended)
                 is_unseen = change.kind == "module" or may_hold_data(change.kind)
@@ -38633,7 +38628,7 @@ def with_comments_read(change: Comparison) -> Judged:
 #   durations:     elapsed_text, length_text, seconds_number, READING, ending_from_errors,
 #                  whole_errors, without_wrapping, lost_successors, block_to_edit, explained_cycles,
 #                  with_error_signs, with_printed_actions
-#   facts:         analysed, downloaded_call, unnamed_failure, addresses_in_errors
+#   facts:         analysed, downloaded_call, unnamed_failure, addresses_in_errors, kind_of_error
 
 
 # --- the log of an apply --------------------------------------------------------------
@@ -39188,10 +39183,9 @@ def timings_of(logged: Sequence[Timed], graph: Deps | None = None,
             name = f"{name} #{seen[name]}"
         steps[name] = step
     needs = {}
-    decided = {}
     if graph and any(without_keys(step.address) in graph for step in logged):
         needs = believed_needs(logged_needs(steps, graph, tool), steps)
-        decided = last_needs(needs, steps)
+    decided = last_needs(needs, steps)
     if all(step.began == step.ended for step in logged):
         steps = rebuilt_from_ends(steps, decided)
     total = max(step.seen for step in steps.values())
@@ -40509,7 +40503,7 @@ def with_named_steps(asked: AskedChange, steps: Sequence[NamedStep]) -> RealPlan
     known = {each.name: each for each in asked.plan.changes if not each.deposed}
     of_block = grouped(known.values(), lambda each: each.block)
     creating_first = created_first(asked.config)
-    changes = [each._replace(doubt=None) if each.doubt is Doubt.MAY_EXIST else as_update(each)._replace(doubt=None)
+    changes = [as_update(each)._replace(doubt=None)
                for each in asked.plan.changes if each.name not in by_address]
     for name, own in by_address.items():
         address = read_address(name)
@@ -48326,7 +48320,7 @@ def basis_of_report(context: Setting, edit: EditBehindError, config: Config, tex
         return ("This directory has no configuration files, so only the text is used. Run this in"
                 " the directory of the root module, or name that with -chdir.")
     errors = [error for _, error in whole_errors(text)]
-    if errors and not any(map(may_depend_on_files, errors)):
+    if not may_depend_on_files(errors):
         return ""
     if edit.asked:
         what = f"the changes since {edit.since}" if context.options["since"] else (
@@ -48342,10 +48336,9 @@ def basis_of_report(context: Setting, edit: EditBehindError, config: Config, tex
             " applied with -since.")
 
 
-def may_depend_on_files(error: str) -> bool:
-    """Return False for an error such as that of a state lock, which no files would explain."""
-    kind = unnamed_failure(error).kind
-    return not kind or kind.is_about_step
+def may_depend_on_files(errors: Sequence[str]) -> bool:
+    """Return False for errors such as that of a state lock, which no files would explain."""
+    return not errors or any(kind_of_error(each, "update").is_about_step for each in errors)
 
 
 def explained_here(context: Setting, text: str) -> tuple[str, Document]:
@@ -48379,13 +48372,11 @@ def stack_to_explain(context: Setting, text: str) -> Setting:
         if stacks[1:]:
             changed = context.comparison(context.revisions(context.options["since"] or "HEAD"))
             stacks = [stack for stack in stacks if stack in changed.stacks] or stacks
-    errors = [error for _, error in whole_errors(text)]
-    if errors and not any(map(may_depend_on_files, errors)) and stacks[1:]:
-        return inside_stack(context, tree, stacks[0])  # the answer is the same in each
-    if stacks[1:]:
+    if not stacks[1:]:
+        context.view.note(f"Using the stack {tree.shown(stacks[0])}.\n\n")
+    elif may_depend_on_files([error for _, error in whole_errors(text)]):  # else any stack will do
         raise MinigraphError("This directory has several stacks", "Choose the one that has failed"
                              f" with -chdir, such as {some([*map(tree.shown, stacks)], 3)}.")
-    context.view.note(f"Using the stack {tree.shown(stacks[0])}.\n\n")
     return inside_stack(context, tree, stacks[0])
 
 
@@ -48481,16 +48472,14 @@ def plan_failures(plan: RealPlan, loops: list[Diagnostic],
             yield Finding("failed-plan", "error", "", "", failure_text(plan.source),
                           "Break the cycle, and plan again." if loops else
                           ASK_ABOUT_LOOP)
-        elif plan.source.error and not causes:
-            yield Finding("failed-plan", "error", "", "", failure_text(plan.source),
-                          "Fix that error, and plan again.")
         elif causes:
             cause = causes[0]
             yield Finding("failed-plan", "error", cause.address, cause.needs,
                           CUT_SHORT.followed_by(f"The likely cause is that {cause.address} cannot be"
                                                 f" planned until {cause.needs} exists."), cause.fix)
         else:
-            yield Finding("failed-plan", "error", "", "", CUT_SHORT,
+            yield Finding("failed-plan", "error", "", "", failure_text(plan.source),
+                          "Fix that error, and plan again." if plan.source.error else
                           "The file does not hold the error. Plan again to see it.")
 
 
@@ -50100,8 +50089,8 @@ def values_for(option: str, command: str, directory: str, typed: str) -> Iterabl
 def choices_after(words: list[str], last: str) -> Iterable[str]:
     """Return all that may stand in place of the last word of a command line."""
     directory = ""
-    if words[:1] == ["-chdir"]:
-        words[:2] = [f"-chdir={''.join(words[1:2])}"] if words[1:] else ["-chdir"]
+    if words[:1] == ["-chdir"] and words[1:]:
+        words[:2] = [f"-chdir={words[1]}"]
     for word in [each for each in words if each.startswith("-chdir=")]:
         directory = slashed.expanduser(word.partition("=")[2])
         words.remove(word)
