@@ -18436,12 +18436,6 @@ def exclusive_argument(kind: str) -> str:
     return "".join(type_row(kind).get("exclusive", ()))
 
 
-def shared_alone(old: Planned, new: Planned) -> str:
-    """Return the argument that must be unique but is equal in both objects, if there is one."""
-    name = exclusive_argument(old.kind)
-    return name if old.before.get(name) and old.before[name] == new.after.get(name) else ""
-
-
 def removed_too_early(review: PlanReview) -> Iterator[Finding]:
     """Yield a finding for each object that is destroyed before its users stop using it."""
     for change in real_changes(review.plan, Action.DELETE):
@@ -18525,8 +18519,8 @@ def create_first(review: PlanReview, change: Planned) -> str:
     name = clashing_name(change)
     if name:
         text += f". Two objects cannot both be named {name}, so {way_to_rename(change)}"
-    only = shared_alone(change, change)
-    if only:
+    only = exclusive_argument(change.kind)
+    if only and change.before.get(only) and change.before[only] == change.after.get(only):
         return f"Give the new object another {only}: two objects cannot share one. Then set {text}."
     return f"{text}."
 
@@ -39414,14 +39408,6 @@ def without_entries(deps: Deps, entries: Collection[Edge]) -> Deps:
                        for node, _ in entries}}
 
 
-def needed_without_entries(planned: PlannedConfig, freed: Deps, blocks: Collection[str]) -> list[Missing]:
-    """Return what our rules would miss for some blocks in a graph without certain edges."""
-    survey = Survey(freed, planned.causes)
-    return [pair for pair in sorted(survey.proposed, key=lambda each: (each.waiter, each.needed, each.row))
-            if pair.waiter in blocks and pair.needed in reachable(planned.deps, pair.waiter)
-            and pair.needed not in reachable(freed, pair.waiter) and can_meet(survey, pair)]
-
-
 class Pricing:
     """Replays an apply without some entries of depends_on."""
 
@@ -39468,8 +39454,13 @@ class Pricing:
     def needed_of(self, entries: Collection[Edge]) -> list[Missing]:
         """Return the part of what some entries do that our rules ask for."""
         holders = {node for node, _ in entries}
-        return needed_without_entries(self.planned, without_entries(self.planned.deps, entries),
-                                      holders | reachable(self.users, *holders))
+        blocks = holders | reachable(self.users, *holders)
+        freed = without_entries(self.planned.deps, entries)
+        survey = Survey(freed, self.planned.causes)
+        pairs = sorted(survey.proposed, key=lambda each: (each.waiter, each.needed, each.row))
+        return [pair for pair in pairs if pair.waiter in blocks
+                and pair.needed in reachable(self.planned.deps, pair.waiter)
+                and pair.needed not in reachable(freed, pair.waiter) and can_meet(survey, pair)]
 
     def narrower_edge(self, waiter: str, needed: str) -> str:
         """Return how to let one resource wait for another, and for nothing else."""
@@ -42223,11 +42214,6 @@ def verdict_on(changes: Iterable[ToldChange], not_compared: Sequence[NotCompared
                    any(each.is_accepted for each in not_compared))
 
 
-def named_change(change: ToldChange, used: InputsUsed) -> ToldChange:
-    """Return a change with the short name of its environment."""
-    return change._replace(environment=used.short_name(change.stack, change.environment))
-
-
 def named_part(part: NotCompared, used: InputsUsed) -> NotCompared:
     """Return an open part with the short name of each environment that it mentions."""
     names = used.short_names.get(part.stack, {})
@@ -42358,7 +42344,8 @@ class ReviewAnswer(NamedTuple):
     @property
     def named_changes(self) -> list[ToldChange]:
         """The changes with the short names of their environments."""
-        return [named_change(each, self.used) for each in self.changes or ()]
+        return [each._replace(environment=self.used.short_name(each.stack, each.environment))
+                for each in self.changes or ()]
 
     @property
     def changes_to_list(self) -> list[ToldChange]:
@@ -42753,17 +42740,13 @@ def finding_in_short(finding: Finding) -> str:
     return f"{finding.level} ({finding.rule}): {finding.parts.headline()}{place}"
 
 
-def others_title(others: list[str]) -> str:
-    """Return the words above the findings that get only one line."""
-    return f"{counted(len(others), 'more finding')}, whose advice -all shows"
-
-
 def report_lines(findings: list[Finding], changes: list[ToldChange],
                  not_compared: Sequence[NotCompared], whole: bool, heading: Heading) -> list[str]:
     """Return what is lost, the other findings, the changes and what is open, in this order."""
     first, others = split_findings(findings, whole)
     return [*findings_lines(first, whole),
-            *titled(f"{others_title(others)}:", cut_short(others, MOST_OPEN_LINES, whole)),
+            *titled(f"{counted(len(others), 'more finding')}, whose advice -all shows:",
+                    cut_short(others, MOST_OPEN_LINES, whole)),
             *listed_changes(changes, whole, heading), *left_out_lines(not_compared, whole)]
 
 
@@ -45718,9 +45701,11 @@ def report_on_failed_units(text: str, applies: Sequence[LoggedApply],
     failure = units_failure(text, applies)
     report = text_of(failure_lines(failure))
     unplanned = sorted(failure.get("failed_units", {}).keys() - {each.unit for each in applies})
-    for unit, ending in endings_before_any_step(text, unplanned, planned_of).items():
-        report += text_of([f"{unit}, which had no step:", *ending_lines(ending), ""])
-        failure.setdefault("failed_plans", {})[unit] = ending_document(ending)
+    for unit in unplanned:
+        if planned := planned_of(unit):
+            ending = analysed(ending_from_errors(text_of_unit(text, unit), planned), planned)
+            report += text_of([f"{unit}, which had no step:", *ending_lines(ending), ""])
+            failure.setdefault("failed_plans", {})[unit] = ending_document(ending)
     return report, failure
 
 
@@ -45818,13 +45803,6 @@ def text_of_unit(text: str, unit: str) -> str:
     own = [line for line in text.splitlines() if f"[{unit}]" in line or f"[./{unit}]" in line]
     summary = re.search(rf'\* Failed to execute "[^\n]*" in (\./)?{re.escape(unit)}(/\S*)?\n[^*]*', text)
     return text_of(own) if any("Error: " in each for each in own) or not summary else summary[0]
-
-
-def endings_before_any_step(text: str, units: Iterable[str],
-                            planned_of: ConfigOfUnit) -> dict[str, Ending]:
-    """Return what the files of some units say about the errors with which their plans have ended."""
-    return {unit: analysed(ending_from_errors(text_of_unit(text, unit), planned), planned)
-            for unit in units if (planned := planned_of(unit))}
 
 
 def units_needs(order: Deps, units: Collection[str]) -> Deps:
@@ -47811,15 +47789,10 @@ def objects_named(names: Sequence[str], known: Collection[str]) -> list[str]:
     for name in names:
         inside = [name] if name in known else [each for each in known if is_part(each, [name])]
         if not inside:
-            raise no_such_object(name, known)
+            raise StateError("No such object in the state",
+                             f"The state does not contain {name}.{did_you_mean(name, known)}")
         found += sorted(inside, key=sort_key)
     return [*dict.fromkeys(found)]
-
-
-def no_such_object(address: str, known: Collection[str]) -> StateError:
-    """Return the error for an address that is not in the state."""
-    return StateError("No such object in the state",
-                      f"The state does not contain {address}.{did_you_mean(address, known)}")
 
 
 def objects_at(context: Setting) -> list[Document]:
