@@ -18353,10 +18353,8 @@ class PlanReview(NamedTuple):
 def plan_findings(plan: RealPlan, graph: StepGraph, config: PlannedConfig,
                   renamed: Collection[Address] = ()) -> list[Finding]:
     """Return the dangers in a plan, rule by rule."""
-    gone = real_destructions(plan)
-    holders: dict[str, list[Planned]] = {}
-    for change in gone:
-        holders.update((text, []) for text in identities(change.before))
+    holders: dict[str, list[Planned]] = {
+        text: [] for change in real_destructions(plan) for text in identities(change.before)}
     for change in real_changes(plan, Action.UPDATE, Action.NO_OP):
         for text in strings_in(change.kind, change.before) & holders.keys():
             holders[text].append(change)
@@ -19229,7 +19227,7 @@ class Losses:
                          if change.action.replaces and change.before and not change.doubt}
         # A move to an instance that is switched off would destroy a resource that exists.
         off = self.off = {each.address for each in plan.dormant}
-        came = {address: each for address, each in self.after.items() if address not in self.before}
+        came = self.came = {new: each for new, each in self.after.items() if new not in self.before}
         pairs = renamed_objects({each: self.gone[each] for each in self.gone if each not in off},
                                 {each: came[each] for each in came if each not in off})
         taken = {*pairs.values()}
@@ -19249,7 +19247,7 @@ class Losses:
                 users.setdefault(source, []).append(old)
         targets = set(kept.values())
         new_objects = [source for source in users if source not in targets and (
-            source in self.replaced or source in self.after and source not in self.before)]
+            source in self.replaced or source in self.came)]
         # 3. An object that is not kept is really new too.
         for source in new_objects:  # the list grows in the loop
             new_objects += [kept.pop(old) for old in users.get(source, ()) if old in kept]
@@ -19293,9 +19291,8 @@ class Losses:
     @cached_property
     def looks(self) -> Counter[Any]:
         """Counts the equal objects of each module: under True those that go, else those that come."""
-        came = {address: each for address, each in self.after.items() if address not in self.before}
         return Counter((address.module, each.look, side is self.gone, address in self.off)
-                       for side in (self.gone, came) for address, each in side.items())
+                       for side in (self.gone, self.came) for address, each in side.items())
 
     def renames(self) -> Iterator[Located]:
         """Yield a finding for each moved block that would keep objects."""
@@ -28056,14 +28053,13 @@ class StackFindings:
 
 def unsilenced(comments: IgnoreComments, findings: Sequence[Finding]) -> list[Finding]:
     """Return the findings that the files have by themselves, without those that a comment silences."""
-    unused: list[Finding] = []
     if comments.by_line:
         found = StackFindings(IgnoreComments(comments.config, comments.old))
         found.add_standing(findings)
         read_comments(found.stops)
         findings = [each.finding for each in found.dangers if accepted_by(each.stops) is None]
-        unused += found.unused_comments()
-    return [each for each in [*findings, *unused] if each.level != IMPLIED]
+        findings += found.unused_comments()
+    return [each for each in findings if each.level != IMPLIED]
 
 
 def with_accepted_as_warnings(config: Config, problems: list[Diagnostic]) -> list[Diagnostic]:
@@ -43737,17 +43733,16 @@ class SlotGraph:
         edges = [(node, need) for node in deps for need in sorted(deps[node])]
         for node, need in sorted(edges, key=lambda edge: abs(column[edge[0]] - column[edge[1]])):
             self.first_step[node, need] = self.add_lanes(self.box[node], self.box[need])
+        borders = [[self.add(ColumnSlot(kind, number, frame)) for number in span]
+                   for frame, span in self.spans.items()
+                   for kind in (SlotKind.TOP, SlotKind.BOTTOM)]
         # The neighbors of each slot on both sides. One is listed again for each further edge.
         self.left: list[list[int]] = [[] for _ in self.slots]
         self.right: list[list[int]] = [[] for _ in self.slots]
         self.link_edges()
-        for frame, span in self.spans.items():
-            for kind in (SlotKind.TOP, SlotKind.BOTTOM):
-                border = [self.add(ColumnSlot(kind, number, frame)) for number in span]
-                self.left += [[] for _ in border]
-                self.right += [[] for _ in border]
-                for one, other in zip(border, border[1:]):
-                    self.link(one, other)
+        for border in borders:
+            for one, other in zip(border, border[1:]):
+                self.link(one, other)
 
     def add(self, slot: ColumnSlot) -> int:
         """Add a slot, and return its number."""
