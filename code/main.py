@@ -18452,8 +18452,6 @@ def removed_too_early(review: PlanReview) -> Iterator[Finding]:
 
 def steps_in_gaps(graph: StepGraph, names: Sequence[str]) -> dict[str, int]:
     """Return for some replaced objects how many steps lie between their destroy and their create."""
-    if not names:
-        return {}
     needed_by = invert(graph.deps)
     # Only a step that lies in some gap needs a bit, and in most plans those are few.
     inside = reachable(needed_by, *map(destroy_node, names)) & reachable(graph.deps, *names)
@@ -18475,10 +18473,7 @@ def with_created_first(plan: RealPlan, config: PlannedConfig, blocks: AbstractSe
 
 def looping_if_created_first(review: PlanReview, blocks: set[str]) -> set[str]:
     """Return those of some blocks for which create_before_destroy would close a loop of steps."""
-    plan = review.plan
-    if not blocks:
-        return set()
-    plan = with_created_first(plan, review.config, blocks)
+    plan = with_created_first(review.plan, review.config, blocks)
     source = plan.source._replace(binds_real_tool=True, orders_deletions=True)
     graph = real_graph(plan._replace(source=source), review.config)
     members = {graph.steps[name].change.block for loop in [*tangles(graph.deps), graph.unsure_loop]
@@ -18492,6 +18487,8 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
     in_use = [(change, users) for change in real_changes(review.plan, Action.DELETE_THEN_CREATE)
               if (users := [user for user in review.users(change, Action.UPDATE, Action.NO_OP)
                             if change.block in review.direct.get(user.block, ())])]
+    if not in_use:
+        return
     between = steps_in_gaps(review.graph, [change.name for change, _ in in_use])
     looping = looping_if_created_first(review, {change.block for change, _ in in_use})
     for change, users in in_use:
@@ -18504,7 +18501,7 @@ def gone_while_used(review: PlanReview) -> Iterator[Finding]:
         found.append((not silent, -steps, Finding(
             "gone-while-used", "warning", change.name, names[0], Message(claim, unseen),
             create_first(review, change) + IN_ITS_OWN_APPLY * (change.block in looping))))
-    return (finding for _, _, finding in sorted(found))
+    yield from (finding for _, _, finding in sorted(found))
 
 
 def create_first(review: PlanReview, change: Planned) -> str:
@@ -26338,14 +26335,14 @@ def gaps(survey: Survey, waiters: Collection[str] | None = None) -> list[Gap]:
         has_other = (pair.row, pair.waiter) in satisfied
         is_harmless = has_other or is_harmless_gap(survey, gap)
         found[place] = gap._replace(level="note") if is_harmless else gap
+    if not found:
+        return []
     kept = without_loops(survey, found.values())
     return kept if waiters else without_implied(with_head_starts(survey, kept), order)
 
 
 def with_head_starts(survey: Survey, found: list[Gap]) -> list[Gap]:
     """Lower a warning to a note if something slow holds the waiter back for minutes anyway."""
-    if not found:
-        return found
     slow = survey.marked("slow")
     for node in survey.of_type("time_sleep"):
         with suppress(ValueError):
@@ -26462,8 +26459,6 @@ def without_loops(survey: Survey, found: Collection[Gap]) -> list[Gap]:
 
     For example, a job in a module needs a grant outside, which needs the account in that module.
     """
-    if not found:
-        return []
     known = known_order(survey)
     advised = dict(known)
     for gap in found:
