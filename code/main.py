@@ -42794,16 +42794,11 @@ def harmless_line(items: Sequence[NotCompared], whole: bool) -> str:
     return names and f"Not checked (no data at risk): {names}. Use -all for the reasons."
 
 
-def action_counts(changes: Iterable[ToldChange]) -> Counter[str]:
-    """Count the sure changes by their action. The others are counted under an empty name."""
-    return Counter(each.action if each.sure else "" for each in changes)
-
-
 def forecast_heading(since: str, where: str, changes: list[ToldChange]) -> str:
     """Return the line above the changes of a forecast, which counts them."""
-    counts = action_counts(changes)
-    sums = [f"{counts[action]} to {action}" for action in ACTION_SIGNS if counts[action]]
-    sums += [f"{counts['']} uncertain"] if counts[""] else []
+    counts = Counter(f"to {each.action}" if each.sure else "uncertain" for each in changes)
+    in_order = [*(f"to {action}" for action in ACTION_SIGNS), "uncertain"]
+    sums = [f"{counts[words]} {words}" for words in in_order if counts[words]]
     return f"Forecast{where}, if {since} is what was applied: {', '.join(sums)}."
 
 
