@@ -23918,9 +23918,9 @@ def new_plan_errors(planned: PlannedForecast) -> Iterator[NotCompared]:
     for fault in new_faults(forecast):
         if fault.origin not in forecast.broken:
             blocks = [failing_block(block.address, block.spot.file) for block, _ in fault.places[:1]]
-            lines = [f" ({fault.module.config.line_of(spot_inside(*each))})" for each in fault.places[:1]]
-            yield NotCompared(OpenKind.INVALID, "", f"{fault.origin.sentence[:-1]}{''.join(lines)}.",
-                              failing_blocks=tuple(blocks))
+            lines = [fault.module.config.line_of(spot_inside(*each)) for each in fault.places[:1]]
+            reason = f"{fault.origin.sentence[:-1]} ({lines[0]})." if lines else fault.origin.sentence
+            yield NotCompared(OpenKind.INVALID, "", reason, failing_blocks=tuple(blocks))
     for node in failing_conditions(forecast):
         file = cast(Block, shared_graph(forecast.new.config)[1].block_of(node)).spot.file
         yield NotCompared(OpenKind.INVALID, node, "One of its conditions fails now, so no plan can"
@@ -33212,7 +33212,8 @@ class StackPairing:
                  if each.former != in_old(each.stack) and each.sureness is Sureness.KNOWN}
         found = [each._replace(former="", model=each.former)
                  if each.former == in_old(each.stack) and each.former in taken
-                 and self.has_left_its_state(each) else each for each in found]
+                 and not RunSide(new, each.stack).shares_state(RunSide(self.old, each.former))
+                 else each for each in found]
         # 2. What the settings skip is left out, but a move to there is checked once more.
         found = [each for each in found if not new.is_skipped(each.stack)
                  or each.former and not self.old.is_skipped(each.former)]
@@ -33225,10 +33226,6 @@ class StackPairing:
                   if in_old(stack) not in formers]
         stacks = {each.stack for each in found}
         return found + [each for each in self.possible() if each.stack not in stacks]
-
-    def has_left_its_state(self, pair: StackPair) -> bool:
-        """Return whether a stack has none of the states that its directory had."""
-        return not RunSide(self.new, pair.stack).shares_state(RunSide(self.old, pair.former))
 
 
 def newly_shared_states(revisions: Revisions, pair: StackPair) -> Iterator[str]:
@@ -35395,13 +35392,13 @@ HOLDING_NAMES = {"with", "matrix", "variables", "vars", "env", "inputs", "output
 # How a shell, make, just, Python and the CI systems put the value of a name into a text.
 USED_NAME = lazy_pattern(
     r"(?:\{|\$\(|\[\[|<<|[(|&] |\b(?=(?:env|inputs|matrix|needs|steps|parameters|variables)[.\[]))"
-    r"\s*(?:(\w*)[.\[]'?)*([\w-]+)|(?:\$env:|[$%]|\benviron(?:\.get)?\W+|= (?=[A-Z_]+\Z)|: \*)(\w+)")
+    r"\s*(?:([\w-]*)[.\[]'?)*([\w-]+)"
+    r"|(?:\$env:|[$%]|\benviron(?:\.get)?\W+|= (?=[A-Z_]+\Z)|:= (?=\w+\Z)|: \*)(\w+)")
 REMOTE_PIPELINE = lazy_pattern(r"/workflows/\S+@|\b(project|remote|component): ")
 RUNS_TERRAFORM = lazy_pattern(  # or may, through a job that another repository has
     r"(?i)terraform|tofu|terragrunt|terramate|atlantis|\btf(\b|_)|-var\b|/workflows/\S+@|\binclude:"
     r"|\btemplate:")
 RUNNERS = {"makefile": "make", "justfile": "just", "taskfile.yml": "task", "taskfile.yaml": "task"}
-
 
 SCANNERS = "checkov|tflint|tfsec|trivy|terrascan|infracost|kics|conftest"
 SCANNER = rf"([\w.-]+/)*({SCANNERS})(:[\w.-]+)?(?!\S)"  # its command, or its image
@@ -35418,12 +35415,13 @@ PREPARING_ACTION = lazy_pattern(
     rf"""{SCANNING_ACTION}|["']?(actions/(checkout|cache|github-script|upload-artifact)"""
     r"|[\w-]+/(setup-[\w-]+|[\w-]*(comment|slack)[\w-]*|login|auth|configure-aws-credentials)"
     r"|dflook/\w+-(plan|validate|fmt-check))@")
-PLAN_CALL = lazy_pattern(r"(terraform|tofu|terragrunt)\b.{0,200}[ -]plan\b|command: *\W?plan\b")
-MAY_APPLY = lazy_pattern(  # or may start something that does
-    r"(?m)apply|destroy|\b(make|just|task|bash|sh|python3?|npm|npx) [\w./$]|(run:|uses:|^|^ *-) *\./"
-    r"|\.(sh|py|ps1)\b|/workflows/\S+@|\b(include|template):|(terraform|tofu)( -chdir=\S+)? \W?\$")
+PLAN_CALL = lazy_pattern(r"(terraform|tofu|terragrunt|make|just)\b.{0,200}[ -]plan\b|command:.*plan\b")
+MAY_APPLY = lazy_pattern(  # or may start something that does, or leave that to GitLab or Atlantis
+    r"(?m)(terraform|tofu|terragrunt|command:|action:).{0,200}\b(apply|destroy)|^[ -]*apply\b"
+    r"|\b(make|just|task|bash|sh|python3?|npm|npx) (?!plan\b)[\w./$]|(run:|uses:|^|^ *-) *\./"
+    r"|\.(sh|py|ps1)\b(?! \|)|/workflows/\S+@|^include:|template:|(terraform|tofu)( -chdir=\S+)? \W?\$"
+    r"|uses: (?!.*(setup|plan|validate|fmt|docs)).*(deploy|terraform|tofu)|gitlab-t|PLANFILE")
 OUTLASTS_STEP = lazy_pattern(r"GITHUB_(ENV|OUTPUT)|setvariable|>.*\.tfvars")
-APPLIES_SAVED_PLAN = lazy_pattern(r"(?m)plan_path|\bapply( +-var\S* +\S+| +-(?!var)\S+)* +\W?[\w$.]\S*$")
 
 
 def as_options(found: re.Match[str]) -> str:
@@ -35448,12 +35446,13 @@ RESPELLINGS: list[tuple[str, str, str | Callable[[re.Match[str]], str]]] = [
     ("-var", r"""(?<![\w-])-var(-file)?(?:["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*|=)""", r"-var\1 "),
     ("tfvars", r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options),
     ("tfvars", r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options),
-    ("tfvars", r"\bsed -\w*i(?=.*\.tfvars\b).*?\b(\w+) *= *", r"-var \1="),
+    ("tfvars", r"(?:\bsed -\w*i| -e )(?=.*\.tfvars\b).*?\b(\w+) *= *", r" -var \1="),
     ("dflook/", r"(?m)^( +)variables: *[|>].*\n(?:\1 .*\n?)+", as_options),
     ("dflook/", r"(?m)^( +)(?:var_file|backend_config\w*):(.*(?:\n\1 .*)*)", as_var_files),
     ("} >>", r"(?m)^.*echo (?=.*\n(?:.*\n){0,50}? *\} >>).*", r"\g<0> >>"),
     (" {", r"(?m)^( *)(-|[\w-]+:) \{ *(?=[\w-]+: )(.*?) *\}\r?$", as_yaml_block),
     ("ENV ", r"(?m)^ENV +(\w+) +", r"\1="),
+    ("##vso", r"\S+ +\W?##vso\[task.setvariable variable=(\w+)[^\]]*\]", r"\1="),  # in Azure
     ("for ", r"\bfor (\w+) in ", r"\1="),
     ("parameters", r"\b(?:string|choice)\((?=.*name: *\W(\w+))"  # in Jenkins
                    r"(?=.*(?:defaultValue|choices): *(\[.*?\]|[^,)]*)).*", r"\1=\2"),
@@ -35745,7 +35744,8 @@ def variables_in_line(line: str, following: str) -> Iterator[PipelineLine]:
 
 def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
     """Yield the other names that a line sets. In YAML, ``keys`` are those that it stands under."""
-    if ONLY_PRINTING.match(line) or VALUE_FOLLOWS.search(line):
+    is_title = line.startswith("- name: ") and "steps" in keys[-1:]
+    if is_title or ONLY_PRINTING.match(line) or VALUE_FOLLOWS.search(line):
         return
     passed_on = r"\b(\w+)=\"?\$[({]?\1[)}]?\"?(?!\S)"  # as in STAGE=$STAGE
     names = {*ASSIGNED_NAME.findall(re.sub(passed_on, "", HANDED_VARIABLE.sub("", line)))}
@@ -35758,8 +35758,8 @@ def names_in_line(line: str, keys: Sequence[str]) -> Iterator[PipelineLine]:
     # 3. Azure Pipelines hands its variables to a script in upper case.
     if "variables" in keys:
         names |= {name.upper() for name in names}
-    # 4. An anchor names its value too.
-    names.update(re.findall(r": +&(\w+) ", line))
+    # 4. An anchor names its value too, and the name of a script stands for its arguments.
+    names.update(re.findall(r"(?<=: &)\w+(?= )|(?<![\w.-])[\w.-]+\.sh(?= +\S)", line))
     # 5. Each value in a matrix stands alone.
     is_in_matrix = "matrix" in keys
     values = re.split(r"[\[\],]", line.partition(":")[2] or line) if is_in_matrix else [line]
@@ -35775,18 +35775,15 @@ def lines_in_text(text: str) -> list[PipelineLine]:
     lines = [line for line in text.splitlines() if line.strip()]
     reaches = cache(lambda: reach_of_lines(lines))
     directories = cache(lambda reach: directories_of_block(lines[reach.start:reach.stop]))
-    has_anchors, has_plan = re.search(r": +&\w", text), "plan" in text
+    has_anchors, has_plan, whole = re.search(r": +&\w", text), "plan" in text, range(len(lines))
 
     @cache
     def only_plans(reach: range) -> bool:
         block = "\n".join(each for each in lines[reach.start:reach.stop] if each.lstrip()[0] != "#")
         # What a file of GitLab sets at its top counts for the jobs of other files too.
         is_global = "\nvariables:" in f"\n{block}" and not re.search(r"(?m)^(steps|jobs|pool):", block)
-        outlasts = len(reach) < len(lines) and OUTLASTS_STEP.search(block)
+        outlasts = reach != whole and OUTLASTS_STEP.search(block)
         return bool(PLAN_CALL.search(block) and not (is_global or outlasts or MAY_APPLY.search(block)))
-
-    def is_for_plan(at: int) -> bool:
-        return has_plan and (only_plans(range(len(lines))) or only_plans(reaches()[at]))
     found: list[PipelineLine] = []
     keys: list[tuple[int, str]] = []  # each with its depth
     for at, (depth, line) in enumerate(with_depths(lines, is_hcl=False)):
@@ -35804,7 +35801,8 @@ def lines_in_text(text: str) -> list[PipelineLine]:
             places = frozenset(directories_of_line(line) or directories(reaches()[at]))
             own[:0] = [each._replace(stacks=places) for each in variables_in_line(line, following)]
         job = "".join(names[1:2]) if names[:1] == ["jobs"] and not has_anchors else ""
-        found += [each._replace(job=job, is_for_plan=is_for_plan(at)) for each in own]
+        is_for_plan = bool(own) and has_plan and any(map(only_plans, (whole, reaches()[at])))
+        found += [each._replace(job=job, is_for_plan=is_for_plan) for each in own]
         if key := re.fullmatch(r"- name: *(\w+)|([\w-]+):( *[|>]-?)?", line):
             keys.append((depth, key[1] or key[2]))
     return found
@@ -35848,32 +35846,32 @@ def pipeline_lines(side: Snapshot, stack: str, name: str) -> tuple[PipelineLine,
     return tuple(each for each in lines if stack in each.stacks or not each.stacks)
 
 
-def may_feed(side: Snapshot, setter: PipelineLine, line: PipelineLine, context: str) -> bool:
-    """Return whether a name that one line sets can reach another, which uses it as CONTEXT.NAME."""
-    file, user = setter.file, line.file
+def may_feed(side: Snapshot, file: str, user: str, context: str) -> bool:
+    """Return whether a name that one file sets can reach another, which uses it as CONTEXT.NAME."""
     # 1. An input or a key of a matrix is set only by its own file, or by one that calls it.
     if context in ("inputs", "matrix", "parameters") and file != user:
         called_as = re.sub(r"/action\.ya?ml\Z", "", user.lower()).rpartition("/")[2]
         return called_as in pipeline_texts(side)[file]
-    # 2. A workflow hands its environment to no other, and a job not its env.
-    if context == "outputs" or not all("/.github/workflows/" in each for each in (file, user)):
-        return True
-    is_other_job = setter.job and line.job and setter.job != line.job
-    return file == user and not (is_other_job and re.match(r"(?!run:)[\w-]+: ", setter.text))
+    # 2. A workflow hands its environment to no other.
+    return file == user or context == "outputs" or not all("/.github/workflows/" in each for each in (file, user))
 
 
 def with_feeding_lines(side: Snapshot, lines: Sequence[PipelineLine]) -> list[PipelineLine]:
     """Return some lines, and those that set a name which they use, at any depth."""
+    @cache
+    def left(name: str, context: str, user: str) -> dict[str, list[PipelineLine]]:
+        def only_job(each: PipelineLine) -> str:  # a job hands its env to no other
+            is_env = context in ("", "env") and re.match(r"(?!run:)[\w-]+: ", each.text)
+            return each.job if is_env and each.file == user else ""
+        setters = lines_by_name(side, True).get(os.path.basename(user) if name.isdigit() else name, ())
+        return grouped((each for each in setters if may_feed(side, each.file, user, context)), only_job)
     found = [*lines]
-    asked = set()
     for line in found:  # the list grows in the loop
         for context, in_braces, bare in USED_NAME.findall(line.text):
-            name = in_braces or bare
-            question = name, context, line.file, line.job
-            if context not in ("secrets", "vars", "github") and question not in asked:
-                asked.add(question)
-                found += [each for each in lines_by_name(side, True).get(name, ())
-                          if may_feed(side, each, line, context)]
+            if context not in ("secrets", "vars", "github"):
+                by_job = left(in_braces or bare, context, line.file)
+                for job in ("", line.job) if line.job else [*by_job]:
+                    found += by_job.pop(job, ())
     return [*dict.fromkeys(found[len(lines):]), *lines]
 
 
@@ -35997,13 +35995,23 @@ class PipelineEdit(NamedTuple):
     now: tuple[str, ...]
 
 
+def both_texts(revisions: Revisions, file: str) -> list[str]:
+    """Return the old and the new text of a pipeline file, in lower case."""
+    return [pipeline_texts(revisions.old).get(revisions.in_old(file), ""),
+            pipeline_texts(revisions.new).get(file, "")]
+
+
 @cached_for_one_command
 def gains_unused_plan(revisions: Revisions, file: str) -> bool:
-    """Return whether a pipeline file has more plans than before, and nothing applies what it saves."""
-    texts = pipeline_texts(revisions.new)
-    then, now = pipeline_texts(revisions.old).get(revisions.in_old(file), ""), texts.get(file, "")
-    is_used = re.search(r"-out\b|plan_path", now) and any(map(APPLIES_SAVED_PLAN.search, texts.values()))
-    return len(PLAN_CALL.findall(now)) > len(PLAN_CALL.findall(then)) and not is_used
+    """Return whether a pipeline file has more plans than before, and no apply can take one."""
+    then, now = both_texts(revisions, file)
+    saved = {*re.findall(r"-out[= ]\W*([\w.]+)", now)}
+    others = [path for path, text in pipeline_texts(revisions.new).items() if path != file and (
+        path in revisions.changed or "-out" not in text and saved & {*re.findall(r"[\w.]+", text)})]
+    # Others may source an old script, or apply a saved plan if they change or name it.
+    is_alone = not (then or MAY_APPLY.search(now) or others)
+    is_used = re.search(r"-out\b|plan_path", now) or then and not file.endswith((".yml", ".yaml"))
+    return len(PLAN_CALL.findall(now)) > len(PLAN_CALL.findall(then)) and (is_alone or not is_used)
 
 
 @cached_for_one_command  # most stacks have the same lines
@@ -36087,8 +36095,9 @@ def pipeline_edits(listing: RunListing, paths: Collection[str]) -> Iterator[NotC
     for edit in edits_of_lines(revisions, *(tuple(lines_by_name(side, False).get(CHOSEN_FILE, ()))
                                             for side in (old, new))):
         is_other = any(revisions.changed_names.isdisjoint(map(os.path.basename, line.split()))
-                       for line in {*edit.then} - {*edit.now})
-        if edit.file in paths and edit.now and is_other:
+                       for line in ({*edit.then} - {*edit.now} if edit.then else edit.now))
+        runs_on = edit.then and edit.now or all(map(TERRAFORM_CALL.search, both_texts(revisions, edit.file)))
+        if edit.file in paths and is_other and runs_on:
             file = new.name(edit.file)
             part = Assumption.SAME_PIPELINE.broken(file, "A changed line passes other tfvars files or backend settings")
             yield part._replace(stakes=(Stake(file, Harm.UNSEEN, stack=""),), files=(edit.file,))
@@ -37622,16 +37631,11 @@ class Bookkeeper:
         return sorted({stack for key in keys for stack in self.declarers.get(key, ())
                        if is_inside(stack, scope) and stack in self.new.stacks})
 
-    @cached_property
-    def other_stacks(self) -> list[str]:
-        """The stacks of the repository that are skipped, or lie outside the top."""
-        return sorted(self.new.whole.layout.stacks.keys() - self.new.stacks.keys())
-
     def keys_used_elsewhere(self, path: str) -> set[str]:
         """Return the keys of a file that are for a skipped stack, or for one outside the top."""
         found = set()
         scope = self.binder.scope_of(path)
-        for stack in self.other_stacks:
+        for stack in sorted(self.new.whole.layout.stacks.keys() - self.new.stacks.keys()):
             if not (is_inside(stack, scope) or self.new.is_declared(stack)):
                 continue
             former = self.scales.listing.pairing.in_place(stack)
