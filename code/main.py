@@ -19108,7 +19108,9 @@ def possible_moves(root: ModuleInstance, old: Address, new: Address) -> Iterator
         shared = max(size for size in range(depth - cut) if old.part(0, size) == new.part(0, size))
         home = term_of(root, target.part(0, shared + 1))
         is_own = home and not is_downloaded(home.block.spot)
-        for start in (shared, 0) if is_own else (0,):
+        # If the old block stays beside the new one, another caller may still have its instance.
+        is_for_all_callers = is_own and (source.names == target.names or not term_of(root, source))
+        for start in (shared, 0) if is_for_all_callers else (0,):
             move = Move(source.names[:start], source.part(start), target.part(start))
             if source.key == target.key and not term_of(root, source):
                 yield Move(move.home, move.old.with_key(None), move.new.with_key(None))
