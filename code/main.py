@@ -35454,7 +35454,7 @@ RESPELLINGS: list[tuple[str, str, str | Callable[[re.Match[str]], str]]] = [
     ("} >>", r"(?m)^.*echo (?=.*\n(?:.*\n){0,50}? *\} >>).*", r"\g<0> >>"),
     (" {", r"(?m)^( *)(-|[\w-]+:) \{ *(?=[\w-]+: )(.*?) *\}\r?$", as_yaml_block),
     ("ENV ", r"(?m)^ENV +(\w+) +", r"\1="),
-    ("##vso", r"\S+ +\W?##vso\[task.setvariable variable=(\w+)[^\]]*\]", r"\1="),  # in Azure
+    ("##vso", r"(?<!\S)\S+ +\W?##vso\[task.setvariable variable=(\w+)[^\]]*\]", r"\1="),  # in Azure
     ("for ", r"\bfor (\w+) in ", r"\1="),
     ("parameters", r"\b(?:string|choice)\((?=.*name: *\W(\w+))"  # in Jenkins
                    r"(?=.*(?:defaultValue|choices): *(\[.*?\]|[^,)]*)).*", r"\1=\2"),
@@ -35516,6 +35516,7 @@ def files_like(whole: Snapshot, patterns: set[str]) -> set[str]:
     return {path for place, names in whole.listed.items() for name in names
             for word in (name, place.rpartition("/")[2]) for _, pattern in by_word.get(word.lower(), ())
             if may_be_same(pattern, (path := f"{place}/{name}").lower()) and is_data_file(path)
+            and whole.disk.is_file(path)
             and not (DOCUMENTS.search(path) or whole.disk.is_never_cloned(path))}
 
 
