@@ -32985,8 +32985,7 @@ def stack_holders(side: Snapshot) -> Holders:
 @cached_for_one_command
 def is_example(side: Snapshot, place: str) -> bool:
     """Return whether a directory only shows or tests how to call a module, and keeps no state."""
-    is_named_so = TEST_FOLDERS.search(side.name(place))
-    if not (is_named_so and side.has_files(place)):
+    if not (TEST_FOLDERS.search(side.name(place)) and side.has_files(place)):
         return False
     if (backend := backend_block(side.config_of(place))) and (backend.labels[0] != "local" or backend.body):
         return False
@@ -35443,12 +35442,12 @@ def as_var_files(found: re.Match[str]) -> str:
 
 # Other ways to set a name. Each has a word that shows it, a pattern, and the usual spelling.
 RESPELLINGS: list[tuple[str, str, str | Callable[[re.Match[str]], str]]] = [
-    ("#", r"""(?m)(?<=\S) +# [^"'\n]*$|(?<=:) +#.*""", ""),  # a comment behind a value
+    ("#", r"""(?m)^([ -]*[\w-]+:) +#.*|(?<=\S) +# [^"'\n]*$""", r"\1"),  # a trailing comment
     ("terra|tofu", r"(?<![\w-])--var\b", "-var"),
     ("-var", r"""(?<![\w-])-var(-file)?(?:["']?(?:,| *\\?\r?\n)(?:[\s"'-]|f["'])*|=)""", r"-var\1 "),
     ("tfvars", r"(?m)\b(echo|printf) .*>.*\.tfvars\b", as_options),
     ("tfvars", r"""(?m)^(?=.*\.tfvars\b).*<<-? *["']?(\w+).*\n(?:.*\n){0,200}?\s*\1\b""", as_options),
-    ("tfvars", r"(?:\bsed -\w*i| -e )(?=.*\.tfvars\b).*?\b(\w+) *= *", r" -var \1="),
+    ("tfvars", r"(?:\bsed -\w*i| -e \Ws\W)(?=.*\.tfvars\b).*?\b(\w+) *= *", r" -var \1="),
     ("dflook/", r"(?m)^( +)variables: *[|>].*\n(?:\1 .*\n?)+", as_options),
     ("dflook/", r"(?m)^( +)(?:var_file|backend_config\w*):(.*(?:\n\1 .*)*)", as_var_files),
     ("} >>", r"(?m)^.*echo (?=.*\n(?:.*\n){0,50}? *\} >>).*", r"\g<0> >>"),
@@ -35511,10 +35510,10 @@ def included_patterns(text: str) -> list[str]:
 
 def files_like(whole: Snapshot, patterns: set[str]) -> set[str]:
     """Return the data files that fit a pattern which spells out their name or their folder's."""
-    by_word = grouped(((word.strip(WILDCARD), each) for each in patterns for word in each.split("/")[-2:]),
-                      operator.itemgetter(0))
+    by_word = grouped_by_each(patterns, lambda each: [
+        word.strip(WILDCARD) for word in each.split("/")[-2:]])
     return {path for place, names in whole.listed.items() for name in names
-            for word in (name, place.rpartition("/")[2]) for _, pattern in by_word.get(word.lower(), ())
+            for word in (name, place.rpartition("/")[2]) for pattern in by_word.get(word.lower(), ())
             if may_be_same(pattern, (path := f"{place}/{name}").lower()) and is_data_file(path)
             and whole.disk.is_file(path)
             and not (DOCUMENTS.search(path) or whole.disk.is_never_cloned(path))}
@@ -35548,6 +35547,7 @@ def pipeline_files(side: Snapshot) -> dict[str, str | None]:
                 texts[path] = text
     patterns = {each for text in texts.values() if text for each in included_patterns(text)}
     for path in files_like(whole, patterns) - texts.keys():
+        texts[path] = None
         with suppress(OSError):
             texts[path] = script_text(whole.disk, path)
     return texts
@@ -36022,7 +36022,7 @@ def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list
     """Return what differs between some old and some new lines, with those that feed them.
 
     1. A line that moves to another file or is repeated changes nothing, also in a new file.
-    2. A value that a matrix gains is another run, and so is one more workspace.
+    2. A value that a matrix gains is another run, and so is one more workspace of Atlantis.
     3. A new step, job or workflow that only plans changes nothing.
     """
     def by_file_and_name(side: Snapshot, own: Sequence[PipelineLine]) -> dict[Any, list[PipelineLine]]:
@@ -36043,7 +36043,8 @@ def edits_of_lines(revisions: Revisions, *lines: Sequence[PipelineLine]) -> list
         is_repeated = {*then} == {*now} and len(then) < len(now) or is_known_value
         is_in_matrix = all(each.is_in_matrix for side in sides for each in side.get((file, name), ()))
         fewer, more = Counter(then) - Counter(now), Counter(now) - Counter(then)
-        is_other_run = then and not fewer and (is_in_matrix or name == WORKSPACE_NAME)
+        is_new_project = more and name == WORKSPACE_NAME and "atlantis" in os.path.basename(file)
+        is_other_run = then and not fewer and (is_in_matrix or is_new_project)
         plans = Counter(text for text, each in zip(now, sides[1].get((file, name), ())) if each.is_for_plan)
         is_new_plan = more and not (fewer or more - plans) and gains_unused_plan(revisions, file)
         if then != now and not (is_moved or is_repeated or is_other_run or is_new_plan):

@@ -44,6 +44,10 @@ class APipelineFile(Committed):
             self.assertEqual("pass", self.verdict({"scripts/seed": "data\n" * 21}))
             self.assertEqual("risk", self.verdict({"deploy.sh": "true\n" * 21}))
 
+    def test_so_may_such_a_file_that_a_script_sources(self):
+        with mock.patch.object(main, "MAX_PIPELINE_FILE", 100):
+            self.assertEqual("risk", self.verdict({"deploy.sh": "source prod.conf\n", "prod.conf": "true\n" * 21}))
+
 
 class TheWorkOnAScript(Committed):
 
