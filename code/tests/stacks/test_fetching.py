@@ -193,6 +193,11 @@ class FromGit(WithLibrary):
         self.assertEqual((["replace aws_s3_bucket.b"], []), self.got(unit)[:2])
         self.assertIn("-get", self.answer(unit)["not_compared"][0]["fix"])
 
+    def test_a_file_of_the_download_stays_where_a_generate_block_says_skip(self):
+        fallback = block('generate "g"', 'path = "main.tf"', 'if_exists = "skip"', 'contents = "# empty"')
+        unit = block("terraform", f'source = "{self.url}//store?ref=v1.0.0"') + 'inputs = { name = "«a¦b»" }\n'
+        self.assertEqual(["replace aws_s3_bucket.b"], self.got({"terragrunt.hcl": unit + fallback})[0])
+
     def test_one_that_fails_is_named_once(self):
         for source, words in (("store?ref=«v1.0.0¦v9»", "v9"), ("«store¦nothing»?ref=v1.0.0", "nothing")):
             (reason,) = self.got(call(f"{self.url}//{source}"))[1]
