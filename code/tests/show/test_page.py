@@ -99,6 +99,12 @@ class IfReplaced(Page):
         self.root(block("random_id.a") + block("x_y.b", "v = random_id.a.hex") + block("aws_vpc.c", "cidr_block = x_y.b.id"))
         self.assertEqual([["aws_vpc.c", "x_y.b"]], self.data()["replacements"]["random_id.a"]["uncertain"])
 
+    def test_the_first_forecast_of_a_page_is_as_whole_as_the_others(self):
+        self.root(block("aws_s3_bucket.a") + block('module "m"', 'source = "x/y/z"', "v = aws_s3_bucket.a.arn")
+                  + block("aws_vpc.b", "cidr_block = module.m.range") + block("aws_subnet.c", "vpc_id = aws_vpc.b.id"))
+        uncertain = self.data()["replacements"]["aws_s3_bucket.a"]["uncertain"]
+        self.assertEqual(["aws_subnet.c", "aws_vpc.b"], [name for name, _ in uncertain])
+
     def test_production_comes_first_and_another_environment_adds_what_it_alone_has(self):
         self.files({"main.tf": block('variable "n"') + block("aws_vpc.a") + block("aws_vpc.b", "count = var.n"),
                     "dev.tfvars": "n = 1", "prod.tfvars": "n = 0"})
