@@ -24,6 +24,34 @@ class WhatABlockHolds(Checked):
                               ("aws_lightsail_instance", 'add_on { status = "Disabled" }', 'add_on { status = "Enabled" }')):
             self.assertEqual(["pass", "fail"], [self.verdict_on_deleting(block(f"{kind}.a", line)) for line in (off, on)], kind)
 
+    def test_an_existing_boot_disk_goes_with_its_machine_unless_a_switch_keeps_it(self):
+        for kind, made, existing, kept in (
+                ("google_compute_instance", "boot_disk {}", 'boot_disk { source = "d" }',
+                 block("boot_disk", 'source = "d"', "auto_delete = false")),
+                ("google_compute_instance_from_template", "", block("boot_disk", 'source = "d"', "auto_delete = true"),
+                 'boot_disk { source = "d" }'),
+                ("azurerm_virtual_machine", "delete_os_disk_on_termination = true",
+                 'delete_os_disk_on_termination = true\nstorage_os_disk { managed_disk_id = "d" }',
+                 'storage_os_disk { managed_disk_id = "d" }'),
+                ("oci_core_instance", 'source_details { source_type = "image" }', 'source_details { source_type = "bootVolume" }',
+                 'preserve_boot_volume = true\nsource_details { source_type = "bootVolume" }'),
+                ("scaleway_instance_server", "", 'root_volume { volume_id = "d" }',
+                 block("root_volume", 'volume_id = "d"', "delete_on_termination = false"))):
+            self.assertEqual(["pass", "fail", "pass"],
+                             [self.verdict_on_deleting(block(f"{kind}.a", lines)) for lines in (made, existing, kept)], kind)
+
+    def test_a_dynamic_block_may_name_that_disk(self):
+        def machine(items, line):
+            return block("google_compute_instance.a", block('dynamic "boot_disk"', f"for_each = {items}", block("content", line)))
+        self.assertEqual(["fail", "pass", "risk"], [self.verdict_on_deleting(block('variable "x"') + machine(*each)) for each in (
+            ("[1]", 'source = "d"'), ("[1]", 'mode = "READ_WRITE"'), ("var.x", 'source = "d"'))])
+
+    def test_a_feature_of_the_azure_provider_keeps_that_disk(self):
+        machine = block("azurerm_linux_virtual_machine.a", 'os_managed_disk_id = "d"')
+        for feature, verdict in (("", "fail"), ("virtual_machine { delete_os_disk_on_deletion = false }", "pass")):
+            provider = block('provider "azurerm"', block("features", feature))
+            self.assertEqual(verdict, self.answer({"main.tf": f"{provider}«{machine}¦»"})["verdict"])
+
     def test_a_secret_is_spared_only_if_the_stack_alone_writes_that_very_one(self):
         secret = block("aws_secretsmanager_secret.a", "count = 2")
         own = "secret_id = aws_secretsmanager_secret.a[count.index].id"

@@ -61,8 +61,8 @@ OLDER = {"aws": ("pulumi", (4,)), "azurerm": ("hashicorp", (3,)), "google": ("ha
 TAG = re.compile(r"v\d+\.\d+\.\d+(-[0-9A-Za-z.]+)?")
 DOCS = ("docs/resources/", "website/docs/r/")  # a page for each type
 # A correction with only these needs no rules.
-LOSS_FIELDS = ("data", "spared", "kinds", "drifts", "blank", "guarded", "filled", "snapshot",
-               "protected", "overwrites", "machine")
+LOSS_FIELDS = ("data", "spared", "kinds", "drifts", "blank", "guarded", "boots", "detaches",
+               "filled", "snapshot", "protected", "overwrites", "machine")
 Readings = dict[str, dict[str, Rules]]  # the rules of each type, by the commit that has them
 
 
