@@ -88,6 +88,25 @@ class AnotherAddress(Following):
         self.assertEqual([], self.destroyed("".join([keyed, *moves])))
 
 
+class NoMovedBlock(Following):
+
+    def rules_for(self, kind, old, *news):
+        """Return the first rule for each new body of a renamed block."""
+        self.commit({"main.tf": ROOT_MODULE + block(f"{kind}.a", *old)})
+        return [self.found({"main.tf": ROOT_MODULE + block(f"{kind}.b", *new)})[0][0] for new in news]
+
+    def test_is_offered_if_a_name_gets_longer_under_an_unknown_count(self):
+        name = 'name = "${terraform.workspace}-tasks%s"'
+        count = 'count = terraform.workspace == "trial" ? 0 : 1'
+        self.assertEqual(["renamed", "data-loss"], self.rules_for(
+            "aws_cloudwatch_log_group", [name % ""], [name % "", count], [name % "-nightly", count]))
+
+    def test_is_offered_if_a_new_argument_replaces_the_resource(self):
+        same = ['identifier = "shop"', 'engine = "postgres"']
+        self.assertEqual(["renamed", "data-loss"], self.rules_for(
+            "aws_db_instance", same, [*same, "multi_az = true"], [*same, "storage_encrypted = true"]))
+
+
 class AnUndoneEdit(Following):
 
     def test_the_named_argument_is_enough_and_other_edits_can_stay(self):
