@@ -26,9 +26,9 @@ class Following(Committed):
         _, answer = self.reviewed({} if text is None else {"main.tf": ROOT_MODULE + text})
         return [each["address"] for each in answer["changes"] if each["action"] in ("delete", "replace")]
 
-    def destroyed_after_pasting(self, finding):
+    def destroyed_after_pasting(self, *findings):
         self.assertTrue(self.destroyed())
-        for each in finding["paste"]:
+        for each in (paste for finding in findings for paste in finding["paste"]):
             if not each["accepts"]:
                 with open(self.path(each["file"]), "a") as file:
                     file.write(f"\n{each['text']}\n")
@@ -105,6 +105,27 @@ class NoMovedBlock(Following):
         same = ['identifier = "shop"', 'engine = "postgres"']
         self.assertEqual(["renamed", "data-loss"], self.rules_for(
             "aws_db_instance", same, [*same, "multi_az = true"], [*same, "storage_encrypted = true"]))
+
+
+class AllAdviceOfOneReport(Following):
+
+    DATABASE = block("aws_db_instance.d")
+
+    def test_what_keeps_a_deleted_resource_fits_the_move_of_its_module(self):
+        self.advised(call("app"), call("shop"), app=BUCKET + self.DATABASE, shop=BUCKET)
+        findings = self.reviewed({})[1]["findings"]
+        forgotten = re.findall("terraform state rm (.*)", "\n".join(each["fix"] for each in findings))
+        self.assertEqual(["module.app.aws_db_instance.d"], forgotten)
+        self.assertEqual(["module.shop.aws_db_instance.d"], self.destroyed_after_pasting(*findings))
+
+    def test_a_removed_block_for_a_module_fits_a_move_out_of_it(self):
+        self.advised(call("app"), BUCKET, app=BUCKET + self.DATABASE)
+        self.assertEqual([], self.destroyed_after_pasting(*self.reviewed({})[1]["findings"]))
+
+    def test_a_command_forgets_no_module_instance_that_a_move_takes_something_from(self):
+        self.advised(call("app", "count = 1"), call("app", "count = 0") + BUCKET, app=BUCKET + self.DATABASE)
+        fixes = "\n".join(each["fix"] for each in self.reviewed({})[1]["findings"])
+        self.assertEqual(["'module.app[0].aws_db_instance.d'"], re.findall("terraform state rm (.*)", fixes))
 
 
 class AnUndoneEdit(Following):
