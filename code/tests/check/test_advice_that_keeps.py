@@ -128,6 +128,59 @@ class AllAdviceOfOneReport(Following):
         self.assertEqual(["'module.app[0].aws_db_instance.d'"], re.findall("terraform state rm (.*)", fixes))
 
 
+class ForTheVersionOfTheStack(Following):
+
+    def advised_for(self, versions, old, new, **modules):
+        pinned = block("terraform", f'required_version = "{versions}"')
+        return self.advised(pinned + old, pinned + new, **modules)
+
+    def assert_only_a_comment_is_pasted(self, finding):
+        [paste] = finding["paste"]
+        with open(self.path(paste["file"]), "a+") as file:
+            file.seek(0)
+            lines = file.readlines()
+            lines.insert(max(paste["line"] - 1, 0), paste["text"].replace("REASON", "It is meant.") + "\n")
+            file.truncate(0)
+            file.writelines(lines)
+        self.assertTrue(paste["text"].startswith("# minigraph:ignore"))
+        self.assertEqual(0, self.reviewed({})[0])
+
+    def test_below_1_7_a_command_keeps_a_deleted_resource_and_a_comment_accepts_it(self):
+        finding = self.advised_for("~> 1.5.0", BUCKET, "")
+        self.assertIn("terraform state rm aws_s3_bucket.a", finding["fix"])
+        self.assertNotIn("removed", finding["fix"])
+        self.assert_only_a_comment_is_pasted(finding)
+
+    def test_a_module_can_rule_the_block_out_too(self):
+        finding = self.advised(BUCKET + call("aged"), call("aged"), aged=block("terraform", 'required_version = "< 1.6"'))
+        self.assertNotIn("removed", finding["fix"])
+
+    def test_opentofu_1_9_gets_no_removed_block(self):
+        self.files({".terraform.lock.hcl": block('provider "registry.opentofu.org/hashicorp/aws"', 'version = "6.0.0"')})
+        self.assertNotIn("removed", self.advised_for("~> 1.9.0", BUCKET, "")["fix"])
+
+    def test_the_versions_are_named_if_the_stack_allows_others(self):
+        self.assertIn("Terraform 1.7+ or OpenTofu 1.10+", self.advised_for(">= 1.8", BUCKET, "")["fix"])
+
+    def test_they_are_not_named_if_it_allows_no_other(self):
+        self.assertNotIn("needs", self.advised_for(">= 1.10", BUCKET, "")["fix"])
+
+    def test_below_1_1_a_command_moves_each_instance_of_a_module(self):
+        pinned = block("terraform", 'required_version = "1.0.11"')
+        self.commit({"main.tf": ROOT_MODULE + pinned + call("store", "count = 2"), "store/main.tf": BUCKET})
+        [finding] = self.reviewed({"store/main.tf": BUCKET.replace('"a"', '"b"')})[1]["findings"]
+        self.assertEqual([[f"module.store[{at}].aws_s3_bucket.{name}" for name in "ab"] for at in (0, 1)],
+                         [*map(shlex.split, re.findall("terraform state mv (.*)", finding["fix"]))])
+        self.assert_only_a_comment_is_pasted(finding)
+
+    def test_commands_take_the_place_of_a_removed_and_an_import_block(self):
+        old, new = (block(f"kubernetes_namespace{end}.a", 'metadata { name = "shop" }') for end in ("", "_v1"))
+        finding = self.advised_for("~> 1.4.0", old, new)
+        self.assertIn("terraform state rm kubernetes_namespace.a\nterraform import kubernetes_namespace_v1.a shop",
+                      finding["fix"])
+        self.assert_only_a_comment_is_pasted(finding)
+
+
 class AnUndoneEdit(Following):
 
     def test_the_named_argument_is_enough_and_other_edits_can_stay(self):

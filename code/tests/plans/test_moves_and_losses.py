@@ -86,18 +86,21 @@ class TheMovedBlockThatIsProposed(Specs):
         self.says(self.findings(edit("a b", "c d")), """
             renamed (warning): aws_vpc.a is destroyed, and aws_vpc.c is created. If that is a
                 rename, a moved block in this file keeps it. Other objects look the same from here,
-                so only you know the right pair. -> Find out what aws_vpc.a is called now, and
+                so only you know the right pair. A moved block needs Terraform 1.1 or later.
+                -> Find out what aws_vpc.a is called now, and
                 write a moved block for it.
             renamed (warning): aws_vpc.b is destroyed, and aws_vpc.d is created. If that is a
                 rename, a moved block in this file keeps it. Other objects look the same from here,
-                so only you know the right pair. -> Find out what aws_vpc.b is called now, and
+                so only you know the right pair. A moved block needs Terraform 1.1 or later.
+                -> Find out what aws_vpc.b is called now, and
                 write a moved block for it.""")
 
     def test_the_tools_differ_on_a_count_for_a_module(self):
         self.says(self.findings(edit("m", "m[1]")), """
             renamed (warning): module.m is destroyed, and module.m[0] is created. If that is a
                 rename, a moved block in this file keeps it. OpenTofu 1.11 makes this move by
-                itself, but Terraform does not. -> moved {
+                itself, but Terraform does not. A moved block needs Terraform 1.1 or later.
+                -> moved {
               from = module.m
               to   = module.m[0]
             }""")
@@ -106,7 +109,9 @@ class TheMovedBlockThatIsProposed(Specs):
         self.says(self.findings(block('variable "x"')
                                 + block("aws_vpc.a", "«¦for_each = var.x»")), """
             renamed (warning): aws_vpc.a is destroyed, and aws_vpc.a[KEY] is created. If that is a
-                rename, a moved block in this file keeps it. Replace KEY with the instance key. -> moved {
+                rename, a moved block in this file keeps it. Replace KEY with the instance key.
+                A moved block needs Terraform 1.1 or later.
+                -> moved {
               from = aws_vpc.a
               to   = aws_vpc.a[KEY]
             }""")
@@ -117,6 +122,7 @@ class TheMovedBlockThatIsProposed(Specs):
             This change fails the check: aws_vpc.a seems to be renamed to aws_vpc.b.
             warning (renamed): aws_vpc.a seems to be renamed to aws_vpc.b at new/m/main.tf:1. That destroys and recreates:
               * 2 instances like module.m[0].aws_vpc.a
+              -> A moved block needs Terraform 1.1 or later.
               -> If that is a rename, add this to new/m/main.tf:
                  moved { from = aws_vpc.a to = aws_vpc.b }
             Forecast, if old is what was applied: 2 to delete, 2 to create.
@@ -147,6 +153,7 @@ class LostData(Specs):
             data-loss (error): aws_s3_bucket.a is destroyed. The data in aws_s3_bucket.a would be
                 lost. -> To avoid that, undo the edit. To keep what exists outside Terraform, add to the root module:
             removed { from = aws_s3_bucket.a lifecycle { destroy = false } }
+            A removed block needs Terraform 1.7+ or OpenTofu 1.10+.
             If you mean it and have a backup, add to the root module:
             removed { from = aws_s3_bucket.a lifecycle { destroy = true } }""")
 
