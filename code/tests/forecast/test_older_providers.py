@@ -43,6 +43,12 @@ class OlderMajorVersions(Versioned):
             google_secret_manager_secret 5.2.0: ttl = "«1¦2»s"  ->  replace fail
             google_secret_manager_secret 5.3.0: ttl = "«1¦2»s"  ->  update pass""", self.edited)
 
+    def test_a_rule_that_google_has_and_google_beta_lacks_is_a_risk(self):
+        self.agree("""
+            google_pubsub_subscription 4.35.0: enable_exactly_once_delivery = «false¦true»  ->  replace? risk
+            google_pubsub_subscription 4.36.0: enable_exactly_once_delivery = «false¦true»  ->  update pass
+            google_container_cluster 6.10.0: «enable_tpu = true¦»  ->  replace? risk""", self.edited)
+
     def test_a_later_exception_does_not_reach_back(self):
         self.agree("""
             aws_instance 4.1.0: user_data_base64 = "«a¦b»"  ->  replace pass

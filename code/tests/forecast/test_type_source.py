@@ -281,6 +281,18 @@ class Releases(Source):
         self.assertEqual(read.split(), write.chosen_tags(sorted(read.split() + others)))
 
 
+class TwinProviders(Source):
+
+    def test_a_rule_or_a_default_that_only_one_has_becomes_a_doubt(self):
+        argument = provider_rules.Argument
+        own, twin = ({"a_b": provider_rules.Rules(arguments, {}, False, True)} for arguments in (
+            {"same": argument("always"), "rule": argument(), "left": argument(is_computed=True), "more": argument()},
+            {"same": argument("always"), "rule": argument("always"), "left": argument()}))
+        self.assertEqual({"same": argument("always"), "rule": argument("sometimes"), "left": argument(default="?"),
+                          "more": argument()},
+                         write.agreed_rules(own, twin)["a_b"].arguments)
+
+
 class OneProvider(Source):
 
     def written(self, *words, **lists):

@@ -28,7 +28,7 @@ from typing import Optional
 
 from go_source import Repository, Revision
 from older_rules import Releases, major_of, with_older_rules
-from provider_rules import Rules, rules_by_release
+from provider_rules import Argument, Rules, rules_by_release
 from rows import Row, correct, corrections_in, harmless_in, line_of, row_of, shortened
 
 HERE = Path(__file__).parent
@@ -52,6 +52,7 @@ OWNERS_WITHOUT_RULES = {"docker": ["kreuzwerker"], "ec": ["elastic"], "elasticst
 PROVIDERS = [*OWNERS, *OWNERS_WITHOUT_RULES]
 SUFFIXES = {"aws": "-index",  # a third party's copy of the source, by release; the original is too large to clone
             "google": "-beta"}  # it has the same types, with more arguments
+TWINS = ("google",)  # the clone without that suffix is read too, as a rule can differ between the two
 WHOLE = ("azuread", "cloudflare", "digitalocean", "fastly", "flux", "github", "hcloud", "helm", "kubernetes",
          "postgresql")
 MAJORS = {"fastly": 5, "google": 3, "okta": 3, "vercel": 4}  # lock files still have the first of so many major releases
@@ -92,9 +93,9 @@ def owners_of(provider: str) -> list[str]:
     return OWNERS_WITHOUT_RULES.get(provider) or OWNERS[provider].split()
 
 
-def clone_of(provider: str, owner: str, clones: Path) -> Path:
+def clone_of(provider: str, owner: str, clones: Path, is_twin: bool = False) -> Path:
     """Return where a provider's clone is, or stop with the command that makes it."""
-    suffix = SUFFIXES.get(provider, "") if owner in owners_of(provider) else ""
+    suffix = SUFFIXES.get(provider, "") if owner in owners_of(provider) and not is_twin else ""
     name = f"terraform-provider-{provider}{suffix}"
     usual = clones / (name if len(owners_of(provider)) == 1 else f"{owner}+{name}")
     for place in (clones / f"{owner}+{name}" / "repo", clones / f"{owner}+{name}", usual):
@@ -160,10 +161,11 @@ def read_missing(provider: str, repository: Repository, commits: list[str], used
 
 
 def releases_of(provider: str, owner: str, clone: Path, used: set[str], cache: Optional[Path],
-                majors: tuple[int, ...] = ()) -> Releases:
+                twin: Optional[Path], majors: tuple[int, ...] = ()) -> Releases:
     """Return the rules in each release of one owner's provider. A "~" stands for its "-".
 
-    With ``majors``, those are read in the place of the latest ones.
+    With ``majors``, those are read in the place of the latest ones. With a ``twin``, a rule is only
+    as sure as that clone has it too.
     """
     saved = cache and cache / f"{owner}+{provider}.readings"
     readings: Readings = pickle.loads(saved.read_bytes()) if saved and saved.exists() else {}
@@ -177,9 +179,31 @@ def releases_of(provider: str, owner: str, clone: Path, used: set[str], cache: O
           f" {len(commits)} releases", file=sys.stderr)
     for path in sorted(repository.lacking):
         print(f"{provider}: the clone lacks {path} in some release, so what it declares was not read", file=sys.stderr)
+    found = {tag: readings[commit] for tag, commit in zip(chosen, commits)}
+    if twin:
+        with closing(Repository(twin)) as repository:
+            tags = sorted(found.keys() & set(repository.git("tag").split()), key=release_order)
+            commits = repository.git("rev-parse", *(f"{each}^0" for each in tags)).split()
+            count += read_missing(provider, repository, commits, used, readings)
+        found.update((tag, agreed_rules(found[tag], readings[commit])) for tag, commit in zip(tags, commits))
     if saved and count:
         saved.write_bytes(pickle.dumps(readings))
-    return [(tag[1:].replace("-", "~"), readings[commit]) for tag, commit in zip(chosen, commits)]
+    return [(tag[1:].replace("-", "~"), types) for tag, types in found.items()]
+
+
+def agreed_rules(types: dict[str, Rules], twin: dict[str, Rules]) -> dict[str, Rules]:
+    """Return the rules of one release, with a doubt wherever its twin has another rule or default."""
+    def agreed(own: Argument, other: Optional[Argument]) -> Argument:
+        if not (other and own.is_settable and other.is_settable):
+            return own
+        if own.rule != other.rule:
+            own = own._replace(rule="sometimes")
+        if (own.is_computed, own.default) != (other.is_computed, other.default):
+            own = own._replace(is_computed=False, default="?")
+        return own
+    return {name: rules._replace(arguments={path: agreed(each, twin.get(name, rules).arguments.get(path))
+                                            for path, each in rules.arguments.items()})
+            for name, rules in types.items()}
 
 
 def provider_of(name: str) -> str:
@@ -200,11 +224,11 @@ def rows_of(provider: str, releases: Releases, used: set[str], labelled: Contain
 
 
 def older_rows(provider: str, clone: Path, rows: dict[str, Row],
-               cache: Optional[Path]) -> dict[str, Row]:
+               cache: Optional[Path], twin: Optional[Path]) -> dict[str, Row]:
     """Return some rows of a provider with the rules of its major releases in OLDER."""
     owner, majors = OLDER[provider]
     releases = [(bound_of(release), types)
-                for release, types in releases_of(provider, owner, clone, {*rows}, cache, majors)]
+                for release, types in releases_of(provider, owner, clone, {*rows}, cache, twin, majors)]
     return {name: with_older_rules(name, row, releases) for name, row in rows.items()}
 
 
@@ -242,6 +266,8 @@ def main() -> None:
     clones = {provider: [clone_of(provider, owner, options.clones) for owner in owners_of(provider)] for provider in providers}
     older_clones = {provider: clone_of(provider, OLDER[provider][0], options.clones)
                     for provider in providers if provider in OLDER}
+    twins = {provider: clone_of(provider, OWNERS[provider], options.clones, is_twin=True)
+             for provider in providers if provider in TWINS}
     unread = OWNERS.keys() - providers
     corrections = list(corrections_in((HERE / "corrections.txt").read_text()))
     listed = re.sub("#.*", "", (HERE / "used_types.txt").read_text()).split()
@@ -257,7 +283,7 @@ def main() -> None:
              for provider in providers}
     labelled = harmless | holders
     with ProcessPoolExecutor() as pool:
-        jobs = {provider: [pool.submit(releases_of, provider, owner, clone, used, options.cache)
+        jobs = {provider: [pool.submit(releases_of, provider, owner, clone, used, options.cache, twins.get(provider))
                            for owner, clone in zip(owners_of(provider), clones[provider])]
                 for provider in providers if provider in OWNERS}
         for provider, parts in jobs.items():
@@ -268,7 +294,7 @@ def main() -> None:
             types[provider] |= in_source
     for provider, clone in older_clones.items():
         stateful = {name: rows[name] for name in holders & types[provider] if name in rows}
-        rows.update(older_rows(provider, clone, stateful, options.cache))
+        rows.update(older_rows(provider, clone, stateful, options.cache, twins.get(provider)))
     for name, fields in corrections:
         is_type = "_" in name and "*" not in name and not name.startswith("data.")
         if name in labelled or name not in types.get(provider_of(name), ()):
