@@ -331,6 +331,18 @@ class AFindingKeepsThePartsOfItsWords(Specs):
             self.assertEqual("depends_on = [aws_iam_role_policy.p]", each.advice)
         self.assertEqual(f"{finding.message} More.", finding.followed_by("More.").message)
 
+    def test_a_program_may_add_an_object_without_a_hash_and_give_it_several_sentences(self):
+        class Look:
+            __hash__ = None
+
+            def __call__(self, survey):
+                message = copy.deepcopy(main.Message("It is late", "Very late.", "Ask why."))
+                yield main.Spot("main.tf"), main.Finding("r", "warning", "a", "b", message, "")
+        self.root(block("aws_vpc.a"))
+        with mock.patch.object(main, "LOOKS", (*main.LOOKS, Look())):
+            [finding] = json.loads(self.told("review", "-json"))["findings"]
+        self.assertEqual("It is late. Very late. Ask why.", finding["message"])
+
     def test_a_plain_text_from_another_program_is_shown_whole(self):
         finding = main.Finding("r", "warning", "a", "b", "It is late. Very", "Hurry up.")
         self.root(block("aws_vpc.a"))
