@@ -47,3 +47,36 @@ class AnEscape(Values, Typos):
 
     def test_it_has_to_be_a_character(self):
         self.in_a_block({r'v = "§\ud83d\ude00"': "no character", r'v = "§\U00110000"': "no character"})
+
+
+class AComment(Values):
+
+    def test_it_may_stand_in_the_head_of_a_for(self):
+        self.agree({"[for /* c */ k, /* c */ v # c\n in /* c */ local.l : v if /* c */ true]": ["a", "b"],
+                    '"%{ for /* c */ x in local.l }${x}%{ /* c */ endfor /* c */ }"': "ab", "[for x in[1] : x if(true)]": [1]})
+
+    def test_it_may_stand_between_the_steps_of_a_reference(self):
+        self.agree({"local. /* c */ s": "s", "(local # c\n .l[ // c\n 1 ])": "b", "local.o[* /* c */].x": [1, 2],
+                    "local.o./* c */*./* c */x": [1, 2], 'core :: upper /* c */ ("a")': "A"})
+
+    def test_it_may_hold_bytes_that_are_not_utf_8_which_a_string_may_not(self):
+        for text, status in ((b"# Gr\xf6\xdfe\n/* \xe9 */", 0), (b'# \xe9\nlocals { a = "\xe9" }', 1)):
+            with open(self.path("main.tf"), "wb") as file:
+                file.write(text + b"\nlocals { b = 1 }\n")
+            self.assertEqual(status, self.run_main("validate").status)
+
+
+class ANameOrANumber(Values, Typos):
+
+    def test_a_name_may_have_combining_marks(self):
+        for name in ("\u0928\u093e\u092e", "\u0e0a\u0e37\u0e48\u0e2d", "col\u00b7lecci\u00f3"):
+            self.root(block("locals", f"{name} = 1") + block('output "v"', f"value = max(local.{name}, 0)"))
+            self.assertIn("v = 1", self.done("apply"))
+            self.done("destroy")
+
+    def test_a_constant_takes_no_steps_as_a_name_would(self):
+        self.agree({"try(true[0], 1)": 1, "try(null.a, 2)": 2, "1.e3": 1000, "max([1, 2]...)": 2})
+
+    def test_a_number_has_one_dot(self):
+        self.in_a_block({"v = §10.0.0.0/16": "in quotes", "v = [§1.2.3]": "Invalid number literal",
+                         "v = [[1]]§.0.0": "[0][1]"})
