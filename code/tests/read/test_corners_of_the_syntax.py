@@ -80,3 +80,29 @@ class ANameOrANumber(Values, Typos):
     def test_a_number_has_one_dot(self):
         self.in_a_block({"v = §10.0.0.0/16": "in quotes", "v = [§1.2.3]": "Invalid number literal",
                          "v = [[1]]§.0.0": "[0][1]"})
+
+
+class AKey(Values, Typos):
+
+    def test_only_a_bare_name_is_its_own_text(self):
+        self.agree({"{ s = 1, true = 2, null = 3, a-b = 4 }": {"s": 1, "true": 2, "null": 3, "a-b": 4},
+                    '{ 01 = "a", "02" = "b", 1.50 = "c", 1e2 = "d", -1 = "e" }': {"1": "a", "02": "b", "1.5": "c", "100": "d", "-1": "e"},
+                    '{ (local.s) = 1, "${local.s}x" = 2, ("$${a}") = 3, upper("a") = 4 }': {"s": 1, "sx": 2, "${a}": 3, "A": 4},
+                    '{ true ? "a" : "b" : 1, 3 == 3 = 2, "c" /* c */ = 3, d /* c */ = 4 }': {"a": 1, "true": 2, "c": 3, "d": 4}})
+
+    def test_one_with_dots_is_ambiguous(self):
+        self.in_a_block({"v = { a = 1, §path.root = 1 }": "Write (path.root) in parentheses",
+                         "v = merge({ §path.root : 1 })": "Ambiguous", "v = [{\n a = {\n  §path.root = 1\n }\n}]": "Ambiguous"})
+
+    def test_that_is_an_error_only_where_it_is_evaluated(self):
+        self.agree({"try({ local.s = 1 }, 2)": 2, "[for x in [] : { x.a = 1 }]": [], "can({ local.s = 1 })": False})
+        self.root(block('output "v"', "value = [for x in [{ a = 1 }] : { x.a = 1 }]"))
+        self.assertIn("Ambiguous attribute key", self.run_main("plan").err)
+
+    def test_providers_may_have_one(self):
+        self.root(block('provider "aws"', 'alias = "e"') + block('module "m"', 'source = "./m"', "providers = { aws.main = aws.e }"),
+                  m=block("terraform", block("required_providers", "aws = { configuration_aliases = [aws.main] }")))
+        self.done("validate")
+
+    def test_the_first_cannot_be_for(self):
+        self.in_a_block({"v = { for §= 1 }": "in quotes"})
