@@ -233,7 +233,7 @@ class Mistakes(Stacks):
         ("locals {\n  x = 1e999999999\n}", "main.tf line 2", "has more than 100000 digits"),
         ("locals {\n  x = " + "[" * 900 + "]" * 900 + "\n}", "main.tf line 1", "Nested too deeply"),
         ("locals {\n  x = 'a'\n}", "main.tf line 2", 'Use double quotes (")'),
-        ("locals {\n  x = 1 +\n}", "main.tf line 2", 'Expected a value, but found the end of the expression'),
+        ("locals {\n  x = 1 +\n}", "main.tf line 2", 'put the expression in parentheses'),
         ("locals {\n  x = ${local.y}\n  y = 1\n}", "main.tf line 2", 'write a reference without ${ }'),
         ("locals {\n  x = true ? 1 : 2 : 3\n}", "main.tf line 2", "Write a condition as TEST ? A : B."),
         ('locals {\n  x = "${HOME:-x}"\n}', "main.tf line 2", 'write "$${" instead'),

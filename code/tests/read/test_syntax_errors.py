@@ -50,6 +50,18 @@ class TheMessage(Typos):
                          "v = {\n a §1\n b = 2\n}": 'Expected "="', 'v = {\n "a" §1\n}': 'Expected "="',
                          "v = merge({ a §1 })": 'Expected "="', "v = true ? 1 §2": 'Expected ":"'})
 
+    def test_it_shows_the_line_that_lacks_a_comma(self):
+        self.root(block("x_y.a", 'v = [\n"a"\n# b\n"c"\n]'))
+        self.assertIn('line 5:\n   3:   "a"\n   5:   "c"\n', self.run_main("validate").err)
+        self.files({"main.tf": places.OTHER_TYPE, "terraform.tfvars": 'v = [\n"a"\n"c"\n]'})
+        self.assertIn('line 3:\n   2: "*"\n   3: "*"\n', self.run_main("validate").err)
+
+    def test_it_blames_the_line_that_ends_in_an_operator(self):
+        self.in_a_block({'v = true ?§\n"a" :\n"b"': "in parentheses", "v = true &&§ # c\nfalse": "in parentheses",
+                         'v = {\n a = true ? "a" :§\n "b"\n}': "in parentheses", "v = max({ a = 1 +§\n 2 })": "in parentheses"})
+        self.root("")
+        self.check({"a = 1 +§\n2": "in parentheses"}, "terraform.tfvars")
+
     def test_it_names_a_sign_too_many(self):
         self.in_a_block({"v = 1§,": "Remove this comma", "v = [1,§, 2]": "Remove this comma", "v {}§,": "Remove this comma",
                          "v = { a = 1,§, }": "Remove this comma", 'v = "a"§;': "semicolon", "v {}§;": "semicolon",
