@@ -14,7 +14,7 @@ A WORD chooses the cases that have it in their path. A case is one text file:
     resource "aws_s3_bucket" "a" { bucket = "«old¦new»" }
 
 The head says what the check must answer. `verdict` and `at risk` always count. `complete`,
-`change`, `unchecked` and `finding` count if the head has one, and "none" stands for an empty list.
+`change`, `unchecked`, `edit` and `finding` count if the head has one, and "none" stands for an empty list.
 `options` are added to `review -since=HEAD`. In the files, «OLD¦NEW» marks an edit, a file without
 text is not there, and "-> TARGET" is a link.
 
@@ -161,6 +161,14 @@ def environment_lines(answer: main.ReviewAnswer) -> Iterator[str]:
             yield from (f"  tried with {values}" for values, _ in outcome.trials)
 
 
+def edit_lines(answer: main.ReviewAnswer) -> Iterator[str]:
+    """Yield each edit of each resource at risk, with its place."""
+    for stake in answer.stakes:
+        for edit in stake.edits:
+            near = "" if edit.is_traced else "(only near)"
+            yield line_of(stake.stack, stake.environment, f"{stake.what}:", edit.name, edit.what, edit.place, near)
+
+
 def run_check(options: list[str]) -> tuple[Facts, str]:
     """Check the current directory. Return the facts of the answer, and the text to record."""
     facts: Facts = {}
@@ -168,14 +176,15 @@ def run_check(options: list[str]) -> tuple[Facts, str]:
 
     def observed(context: main.Setting) -> main.ReviewAnswer:
         answer = review_changes(context)
-        facts.update(facts_of(answer.document(False)), environment=[*environment_lines(answer)])
+        facts.update(facts_of(answer.document(False)), environment=[*environment_lines(answer)],
+                     edit=[*dict.fromkeys(edit_lines(answer))])
         return answer
     report = io.StringIO()
     with mock.patch.object(main, "review_changes", observed), mock.patch.object(main.Progress, "note", lambda *_: None):
         with contextlib.redirect_stdout(report), contextlib.redirect_stderr(report):
             status = main.main(["review", "-since=HEAD", "-fail-on=risk", *options])
     stages = {"environments": "environment", "changes": "change", "unchecked parts": "unchecked",
-              "resources at risk": "at risk"}
+              "resources at risk": "at risk", "their edits": "edit"}
     lines = [line for title, key in stages.items() for line in (f"## {title}", *facts.get(key, ()))]
     return facts, "\n".join([*lines, f"## report, exit code {status}", report.getvalue()])
 
