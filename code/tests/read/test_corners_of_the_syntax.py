@@ -86,7 +86,8 @@ class AKey(Values, Typos):
 
     def test_only_a_bare_name_is_its_own_text(self):
         self.agree({"{ s = 1, true = 2, null = 3, a-b = 4 }": {"s": 1, "true": 2, "null": 3, "a-b": 4},
-                    '{ 01 = "a", "02" = "b", 1.50 = "c", 1e2 = "d", -1 = "e" }': {"1": "a", "02": "b", "1.5": "c", "100": "d", "-1": "e"},
+                    '{ 01 = "a", "02" = "b", 1.50 = "c", 1e2 = "d", -1 = "e" }':
+                        {"1": "a", "02": "b", "1.5": "c", "100": "d", "-1": "e"},
                     '{ (local.s) = 1, "${local.s}x" = 2, ("$${a}") = 3, upper("a") = 4 }': {"s": 1, "sx": 2, "${a}": 3, "A": 4},
                     '{ true ? "a" : "b" : 1, 3 == 3 = 2, "c" /* c */ = 3, d /* c */ = 4 }': {"a": 1, "true": 2, "c": 3, "d": 4}})
 
@@ -100,7 +101,8 @@ class AKey(Values, Typos):
         self.assertIn("Ambiguous attribute key", self.run_main("plan").err)
 
     def test_providers_may_have_one(self):
-        self.root(block('provider "aws"', 'alias = "e"') + block('module "m"', 'source = "./m"', "providers = { aws.main = aws.e }"),
+        self.root(block('provider "aws"', 'alias = "e"')
+                  + block('module "m"', 'source = "./m"', "providers = { aws.main = aws.e }"),
                   m=block("terraform", block("required_providers", "aws = { configuration_aliases = [aws.main] }")))
         self.done("validate")
 

@@ -6,6 +6,7 @@
     1. With -all, the causes name each open stake, with its stack and its environment. Without -all,
        they name it or count it. Neither the paste nor the list of changes counts as naming.
     2. If a cause says to undo its edits, and the lines that it names are undone, its losses are gone.
+       That is tried again with an unused local value added to each edited file, which no cause may name.
 
 A WORD chooses the baselines that have it in their path.
 """
@@ -87,7 +88,7 @@ def undone(file: str, lines: set[int]) -> str:
 
 def undoing(cause: main.ReportCause, options: list[str]) -> Iterator[str]:
     """Try law 2, if the cause is one of edited values."""
-    edits = main.edits_of_all(cause.stakes)
+    edits = [each for each in main.edits_of_all(cause.stakes) if each.is_traced]
     places = [each.place.rpartition(":") for each in edits]
     are_values = all(each.what in ("changes", "is set") for each in edits) and all(file for file, _, _ in places)
     if not (edits and are_values and cause.rule in main.OBJECT_RULES):
@@ -107,6 +108,34 @@ def undoing(cause: main.ReportCause, options: list[str]) -> Iterator[str]:
         yield f"law 2: {stake.what} is lost without {cause.lead}{cause.rest}" if stake[:4] in left else UNDONE
 
 
+def add_bystanders() -> set[str]:
+    """Add an unused local value to each edited file of Terraform or Terragrunt. Return their places."""
+    places = set()
+    for name in subprocess.check_output(["git", "diff", "--name-only", "--diff-filter=M", "-z", "HEAD"], text=True).split("\0"):
+        path = Path(name)
+        if path.suffix not in (".tf", ".hcl") or path.name.startswith(".") or path.is_symlink():
+            continue
+        lines = path.read_text(encoding="utf-8").split("\n")
+        if "locals {" not in lines:  # Terragrunt takes only one such block
+            lines += ["locals {", "}", ""]
+        at = lines.index("locals {") + 1
+        lines.insert(at, f"  bystander_{len(places)} = 1")
+        path.write_text("\n".join(lines), encoding="utf-8")
+        places.add(f"{name}:{at + 1}")
+    return places
+
+
+def beside_bystanders(options: list[str]) -> Iterator[str]:
+    """Try law 2 with unrelated edits."""
+    places = add_bystanders()
+    found = review(options) if places else None
+    for cause in found[1][True] if found else ():
+        for edit in main.edits_of_all(cause.stakes):
+            if edit.is_traced and edit.place in places:
+                yield f"law 2: the bystander at {edit.place} is blamed for {cause.lead}"
+        yield from undoing(cause, options)
+
+
 def drawn_case(seed: int) -> Case:
     """Return a drawn change in the form of a baseline."""
     with tempfile.TemporaryDirectory() as scratch:
@@ -123,6 +152,8 @@ def results_of(source: Path | int) -> list[str]:
         if not (found := review(case.options)):
             return []
         results = [*naming(*found), *(each for cause in found[1][True] for each in undoing(cause, case.options))]
+        if any(main.edits_of_all(cause.stakes) for cause in found[1][True]):
+            results += beside_bystanders(case.options)
     return [each if each in (NAMED, UNDONE) else f"{source}: {each}" for each in results]
 
 
