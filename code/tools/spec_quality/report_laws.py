@@ -54,6 +54,14 @@ def names_of(answer: main.ReviewAnswer, stake: main.Stake) -> list[str]:
     """Return the words by which a report names a stake. A list may say its modules once."""
     address = main.read_address(stake.what)
     names = [each.removeprefix("provider.") for each in address.names] if stake.stack else [stake.what]
+    # The risk of a block must not vanish behind another instance, which is sure to go.
+    own = [each for each in answer.destroyed
+           if (main.without_keys(each.address), each.stack, each.environment) == (address.block, stake.stack, stake.run)]
+    if stake.what != address.block:
+        own = [each for each in own if each.address == stake.what]
+    elif not any(each.sure for each in own):
+        own = []
+    names += [main.key_text(key) for each in own for key in main.read_address(each.address).keys if key is not None]
     names.append(main.stack_to_name(answer, stake.stack))
     if stake.run and stake.cause != "possible-run":  # which may only repeat the loss of another run
         names.append(answer.used.short_name(stake.stack, stake.run))
