@@ -1,4 +1,7 @@
 """The check: the block says what is lost, beside its type."""
+import re
+
+import main
 from native import block
 from tables import Checked
 
@@ -68,3 +71,16 @@ class WhatABlockHolds(Checked):
                                ("nomad_job awscc_iam_role awscc_ec2_vpc", "pass"), ("awscc_new_thing", "risk")):
             for kind in kinds.split():
                 self.assertEqual(verdict, self.verdict_on_deleting(block(f"{kind}.a", 'name = "x"')), kind)
+
+    def test_an_unknown_type_that_ends_like_a_record_holds_nothing(self):
+        self.assertEqual(["pass", "pass", "risk", "risk"], [self.verdict_on_deleting(block(f"acme_{name}.a")) for name in (
+            "dns_record", "role", "database", "record_store")])
+
+    def test_what_such_a_resource_reaches_is_weighed_as_before(self):
+        text = block("acme_token.a", 'name = "«a¦b»"') + block("aws_s3_bucket.b", "bucket = acme_token.a.id")
+        self.assertEqual("risk", self.answer({"main.tf": text})["verdict"])
+
+    def test_no_type_of_the_table_with_such_an_ending_holds_data(self):
+        kinds = [name for name in re.findall(r"(?m)^\w+", main.TYPE_TABLE) if name.endswith(main.STATELESS_ENDINGS)]
+        self.assertGreater(len(kinds), 1400)
+        self.assertEqual([], [name for name in kinds if "data" in main.type_row(name)])
