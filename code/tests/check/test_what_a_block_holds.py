@@ -55,6 +55,11 @@ class WhatABlockHolds(Checked):
             provider = block('provider "azurerm"', block("features", feature))
             self.assertEqual(verdict, self.answer({"main.tf": f"{provider}«{machine}¦»"})["verdict"])
 
+    def test_the_feature_counts_as_the_new_revision_has_it(self):
+        provider = block('provider "azurerm"', block("features", "virtual_machine { delete_os_disk_on_deletion = «false¦true» }"))
+        machine = block("azurerm_linux_virtual_machine.a", 'os_managed_disk_id = "d"', 'name = "«a¦b»"')
+        self.assertEqual("fail", self.answer({"main.tf": provider + machine})["verdict"])
+
     def test_a_secret_is_spared_only_if_the_stack_alone_writes_that_very_one(self):
         secret = block("aws_secretsmanager_secret.a", "count = 2")
         own = "secret_id = aws_secretsmanager_secret.a[count.index].id"

@@ -45,6 +45,9 @@ class AnEscape(Values, Typos):
         self.agree({r'"\u0024{local.s}"': "${local.s}", r'"$\u007blocal.s}"': "${local.s}", r'"\u0024${local.s}"': "$s",
                     r'"\u0025{ if }$${a}"': "%{ if }${a}", r'"\u0025%{ if true }a%{ endif }"': "%a"})
 
+    def test_a_trimmed_space_makes_none(self):
+        self.agree({r'"a\n$ ${~local.s}"': "a\n$s", r'"a\n% %{~if true}y%{endif}"': "a\n%y"})
+
     def test_it_has_to_be_a_character(self):
         self.in_a_block({r'v = "§\ud83d\ude00"': "no character", r'v = "§\U00110000"': "no character"})
 
@@ -99,6 +102,10 @@ class AKey(Values, Typos):
         self.agree({"try({ local.s = 1 }, 2)": 2, "[for x in [] : { x.a = 1 }]": [], "can({ local.s = 1 })": False})
         self.root(block('output "v"', "value = [for x in [{ a = 1 }] : { x.a = 1 }]"))
         self.assertIn("Ambiguous attribute key", self.run_main("plan").err)
+
+    def test_in_a_default_only_quotes_help(self):
+        self.root(block('variable "v"', "default = { a.b = 1 }"))
+        self.assertIn("Put the key a.b in quotes.", self.run_main("validate").err)
 
     def test_providers_may_have_one(self):
         self.root(block('provider "aws"', 'alias = "e"')
