@@ -307,6 +307,11 @@ class InADownloadedModule(Asked):
         told = self.inside(POOL + POOL.replace('"p"', '"q"'), error('"blue-pool" already exists', "module.m.acme_pool.q"))
         self.assertRegex(told, r"downloaded module.m.*only the module's author can fix it. at main.tf:4")
 
+    def test_it_is_said_once(self):
+        pools = "".join(POOL.replace('"p"', f'"{name}"') for name in "pqr")
+        told = self.inside(pools, error('"blue-pool" already exists', "module.m.acme_pool.q"))
+        self.assertEqual(1, told.count("the module's author"))
+
     def test_so_does_an_error_of_the_language(self):
         for address in ("module.m.x_y.a", ""):
             told = self.inside(block("x_y.a", "v = var.no"), error("Reference to undeclared input variable", address))

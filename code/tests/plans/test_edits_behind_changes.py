@@ -256,6 +256,14 @@ class TheWayBackInAForecast(Committed, Specs):
 
             Nothing waits for aws_instance.i.""")
 
+    def test_a_late_read_that_comes_from_a_reference_is_named_too(self):
+        stack = (block("aws_vpc.v", 'cidr_block = "%s"') + block("data.x_y.d", "of = aws_vpc.v.cidr_block")
+                 + block("aws_instance.i", "ami = data.x_y.d.id"))
+        self.commit({"main.tf": stack % "a"})
+        self.root(stack % "b")
+        self.assertIn("It replaces aws_instance.i only because data.x_y.d is read during the apply, on account of"
+                      " of = aws_vpc.v.cidr_block (main.tf:5).", " ".join(self.done("why", "-since=HEAD").split()))
+
 
 class WhatCannotBeComputed(Specs):
 

@@ -229,7 +229,7 @@ class DangersOfAReplacement(Specs):
         self.says(self.findings(block("aws_iam_role.r", 'name = "r"', 'path = "/«a¦b»/"')
                                 + block("x_y.user", "role = aws_iam_role.r.name")), """
             gone-while-used (warning): x_y.user still uses aws_iam_role.r when it is destroyed, so the apply
-                may fail. The plan does not touch x_y.user, so it may need a second apply. ->
+                may fail. The plan does not touch that user, so it may need a second apply. ->
                 Set lifecycle { create_before_destroy = true } in aws_iam_role.r. Two objects cannot
                 both be named "r", so use name_prefix instead of the name.""")
 

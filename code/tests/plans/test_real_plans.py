@@ -238,7 +238,7 @@ class Dangers(unittest.TestCase):
         self.assertEqual([Finding(
             "gone-while-used", "warning", "aws_cert.c", "aws_listener.l",
             "aws_listener.l still uses aws_cert.c when it is destroyed, so the apply may fail."
-            " The plan does not touch aws_listener.l, so it may need a second apply.",
+            " The plan does not touch that user, so it may need a second apply.",
             "Set lifecycle { create_before_destroy = true } in aws_cert.c.")], found)
 
     def test_what_two_cannot_share_has_to_change_before_one_can_come_first(self) -> None:

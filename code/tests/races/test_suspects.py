@@ -13,7 +13,7 @@ DOOR = block("x_door.b", "net = x_net.shop.id")
 BUSY = "Error: another operation is in progress"
 
 # An app often needs a door, and the other way round. Together with nearness, that is enough for a line.
-with_evidence = mock.patch.object(main.Suspicion, "clue_from_types", lambda self, *nodes: (
+with_evidence = mock.patch.object(main.Suspicion, "clue_from_types", lambda self, *nodes, **_: (
     main.Clue(0, "", evidence=0.5) if {self.survey.found[each].kind for each in nodes} == {"x_app", "x_door"} else None))
 
 
