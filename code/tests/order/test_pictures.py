@@ -192,9 +192,6 @@ module "two" {
         self.assertEqual("162 nodes are drawn as 2, with 2 modules collapsed."
                          " Choose with -focus=ADDRESS or -module-depth=N, or use -full to draw everything.\n", ran.err)
 
-    def test_but_two_boxes_are_no_overview_while_all_can_still_be_drawn(self) -> None:
-        self.assertEqual(100, self.picture(50).out.count('class="node'))
-
     def test_the_line_names_no_modules_where_there_are_none(self) -> None:
         self.stack({"x_y": {f"r{number}": {} for number in range(80)}}, data={"x_y": {"d": {}}})
         self.assertIn("drawn as 80, with 1 data source left out.", self.run_main("graph", "-format=svg", "-type=plan").err)
@@ -208,7 +205,8 @@ module "two" {
         self.assertIn('["module.one (81)"]', self.picture(81, "-format=mermaid").out)
 
     def test_depends_on_stays_dashed_beside_folded_modules(self) -> None:
-        write(self.directory, "more.tf", 'resource "x_y" "a" {}\nresource "x_y" "b" { depends_on = [x_y.a] }\n')
+        write(self.directory, "a.tf", 'resource "x_y" "a" {}\n')
+        write(self.directory, "b.tf", 'resource "x_y" "b" { depends_on = [x_y.a] }\n')
         self.assertEqual(1, self.picture(50).out.count('class="explicit"'))
 
     def test_focus_opens_a_module_and_leaves_its_neighbors_folded(self) -> None:
@@ -225,7 +223,10 @@ module "two" {
         self.assertEqual(graph, main.folded(main.Drawn(graph), [sources]).deps)
 
     def test_modules_are_counted_where_their_calls_are_nodes_too(self) -> None:
-        self.assertIn("with 2 modules collapsed", self.picture(81, "-type=plan").err)
+        write(self.directory, "main.tf", "".join(f'module "{name}" {{ source = "./m" }}\n' for name in "abcd"))
+        os.makedirs(self.path("m"))
+        write(self.path("m"), "main.tf", "".join(f'resource "x_y" "r{number}" {{}}\n' for number in range(30)))
+        self.assertIn("4 modules collapsed", self.run_main("graph", "-format=svg", "-type=plan").err)
 
     def test_nothing_covers_the_link_that_enlarges_it(self) -> None:
         self.assertTrue(self.picture(2).out.endswith("</a>\n</svg>\n"))

@@ -166,16 +166,16 @@ class AFlatRootModule(Page):
     def test_so_does_the_one_module_that_a_root_module_calls(self):
         self.flat("m/a.tf", "m/b.tf", "m/c.tf", "m/d.tf")
         self.files({"main.tf": block('module "m"', 'source = "./m"') + block("x_y.own")})
-        self.assertEqual(["./a.tf", "./b.tf", "./c.tf", "./d.tf", "x_y.own"], self.boxes())
-        self.assertIn("module.m.x_y.n0_0", self.data()["groups"]["./a.tf"])
+        self.assertEqual([*(f"module.m./{name}.tf" for name in "abcd"), "x_y.own"], self.boxes())
+        self.assertIn("module.m.x_y.n0_0", self.data()["groups"]["module.m./a.tf"])
 
     def test_the_nodes_of_the_call_itself_do_no_harm(self):
         self.root(block('module "m"', 'source = "./m"'), m=block("x_y.a") + block("x_y.b"))
         self.assertIn("module.m.x_y.a", self.boxes("-type=plan"))
 
-    def test_too_few_files_are_no_overview(self):
+    def test_a_file_of_one_type_stays_a_box_however_few_there_are(self):
         self.files({name: "".join(block(f"x_y.{name[0]}{each}") for each in range(45)) for name in ("a.tf", "b.tf")})
-        self.assertEqual(90, len(self.boxes()))
+        self.assertEqual(["./a.tf", "./b.tf"], self.boxes())
 
 
 class ABox(Page):

@@ -153,7 +153,7 @@ class ThePage(unittest.TestCase):
                       lambda: self.page.locator("main g").nth(self.boxes().index("./<i>app.tf")).press("Enter")):
             press()
             self.assertRegex(self.page.inner_text("aside"), r"(?s)\A<i>app.tf.*Needs 1 directly, 1 in all.*Needed by nothing")
-            self.assertEqual(["./net.tf"], self.boxes(".folded"))
+            self.assertEqual(26, len(self.boxes()))
             self.page.keyboard.press("Escape")
 
     def test_what_uses_a_resource_while_it_is_gone_is_listed_and_drawn(self):
@@ -169,6 +169,14 @@ class ThePage(unittest.TestCase):
         self.open("-plan=new-domain.tfplan", node="aws_lb_listener.https")
         self.assertRegex(self.page.inner_text("aside"),
                          r"(?s)main.tf:\d+ · wave 3 · update.*var.domain.*certificate_arn = aws_acm_certificate.site.arn")
+
+    def test_the_graph_stays_in_sight_when_the_window_is_narrowed(self):
+        (self.scratch / "main.tf").write_text(services(3))
+        self.open()
+        self.page.set_viewport_size({"width": 420, "height": 700})
+        self.page.wait_for_function("""() => [...document.querySelectorAll("main g")].some(box => {
+            const at = box.getBoundingClientRect(), room = document.querySelector("main").getBoundingClientRect();
+            return at.left >= room.left && at.right <= room.right && at.top >= room.top && at.bottom <= room.bottom; })""")
 
     def test_a_folded_module_opens_and_the_keyboard_finds_what_is_in_it(self):
         (self.scratch / "m").mkdir()
@@ -226,7 +234,7 @@ class ThePage(unittest.TestCase):
                                     for edge in picture.edges for box, at in zip(edge.ends, (0, -1))])
         self.assertGreaterEqual(self.page.locator("g.chosen rect").bounding_box()["height"], 25)
         self.page.click("#back")
-        self.assertEqual(380, len(self.boxes()))
+        self.assertEqual(11, len(self.boxes()))
         self.assertEqual(f"The dependency graph of {self.scratch.name}", self.page.title())
 
     def test_the_way_back_leads_through_each_module_that_was_opened(self):
