@@ -115,6 +115,10 @@ class Numbers(unittest.TestCase):
             [(name, _, detail)] = refused("random_pet", length=value)
             self.assertEqual((name, detail), ("length", f"length has to be a whole number of at most 18 digits, not {value}."))
 
+    def test_a_billion_words_are_refused_before_they_fill_the_memory(self) -> None:
+        [(_, _, detail)] = refused("random_pet", length=10**9)
+        self.assertEqual("length has to be at most 1,000,000 words, not 1,000,000,000.", detail)
+
     def test_zero_and_negative_lengths_are_fine(self) -> None:
         for value in (0, -1, -100):
             self.assertEqual(refused("random_pet", length=value), [])

@@ -231,6 +231,8 @@ class Mistakes(Stacks):
         ("locals {\n  x = 1\n  x = 2\n}", "main.tf line 3", 'Argument "x" is set twice'),
         ("locals {\n  x = 1 2\n}", "main.tf line 2", "Expected a line break, but found a number"),
         ("locals {\n  x = 1e999999999\n}", "main.tf line 2", "has more than 100000 digits"),
+        ("locals {\n  x = " + "9" * 100_001 + "\n}", "main.tf line 2", "has more than 100000 digits"),
+        ("locals {\n  x = 1e100000\n}", "main.tf line 2", "has more than 100000 digits"),
         ("locals {\n  x = " + "[" * 900 + "]" * 900 + "\n}", "main.tf line 1", "Nested too deeply"),
         ("locals {\n  x = 'a'\n}", "main.tf line 2", 'Use double quotes (")'),
         ("locals {\n  x = 1 +\n}", "main.tf line 2", 'put the expression in parentheses'),
