@@ -736,6 +736,55 @@ def bench_edits(options: argparse.Namespace) -> list[str]:
     return [f"{kind} grows faster than its size" for kind, times in took.items() if times[-1] > most * times[0]]
 
 
+SERVICE_OF_A_PLATFORM = """
+variable "name" {}
+variable "memory" { default = 128 }
+data "aws_caller_identity" "me" {}
+data "aws_iam_policy_document" "read" { source_policy_documents = [aws_sqs_queue.jobs.arn] }
+resource "aws_sqs_queue" "jobs" { name = "${var.name}-${data.aws_caller_identity.me.account_id}" }
+resource "aws_iam_role" "run" { name = var.name }
+resource "aws_iam_role_policy" "read" {
+  role   = aws_iam_role.run.name
+  policy = data.aws_iam_policy_document.read.json
+}
+resource "aws_lambda_function" "work" {
+  function_name = var.name
+  role          = aws_iam_role.run.arn
+  memory_size   = var.memory
+}
+"""
+
+
+def write_platform(directory: Path, size: int) -> None:
+    """Commit a stack of about so many resources, in modules that all wait for one. Then edit a line of that."""
+    calls = "".join(f'module "s{at}" {{\n  source = "./service"\n  name = "s{at}-${{var.stage}}"\n'
+                    "  depends_on = [module.base]\n}\n" for at in range(size // 8))
+    base = "".join(f'resource "aws_sns_topic" "t{at}" {{ display_name = "old" }}\n' for at in range(size // 2))
+    files = {"main.tf": f'variable "stage" {{}}\nmodule "base" {{ source = "./base" }}\n{calls}',
+             "service/main.tf": SERVICE_OF_A_PLATFORM, "base/main.tf": base,
+             **{f"{stage}.tfvars": f'stage = "{stage}"\n' for stage in ("dev", "test", "staging", "prod")}}
+    for name, text in files.items():
+        (directory / name).parent.mkdir(exist_ok=True)
+        (directory / name).write_text(text)
+    commit_all(directory)
+    (directory / "base/main.tf").write_text(base.replace("old", "new", 1))
+
+
+def bench_platform(options: argparse.Namespace) -> list[str]:
+    """Print what the review of one edit takes in a stack with many modules, data sources and environments."""
+    costs = []
+    for size in options.sizes:
+        with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+            write_platform(Path(name), size)
+            command = minigraph_command(Path(name), "review -since=HEAD")
+            costs.append(min(measure(command, Path(name), (0, 2, 3)) for _ in range(options.runs)))
+    print("\nreview -since of one edit")
+    print_table(("resources", "seconds", "cpu", "MiB"), [(f"{size:,}", *cells(cost)) for size, cost in zip(options.sizes, costs)])
+    most = GROWTH / 10 * options.sizes[-1] / options.sizes[0]
+    return [f"the {what} of one edit grows faster than the stack" for what, field in (("time", 1), ("memory", 2))
+            if costs[-1][field] > most * costs[0][field]]
+
+
 def large_values(size: int) -> dict[str, dict[str, str]]:
     """Return stacks in which a file with ``size`` rows decides much. A change edits the word OLD."""
     rows = json.dumps({f"n{number}": {"team": f"T{number}", "note": "same" if number else "OLD"} for number in range(size)})
@@ -929,7 +978,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
     "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "edits": bench_edits,
     "repositories": bench_repositories, "layout": bench_layout, "page": bench_page, "startup": bench_startup,
-    "modules": bench_modules, "work": bench_work, "values": bench_values}
+    "modules": bench_modules, "work": bench_work, "values": bench_values, "platform": bench_platform}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:

@@ -50,6 +50,32 @@ class TheAnswerIsTheSameWithoutSharing(unittest.TestCase):
         self.assertEqual(set(), main.FUNCTIONS.keys() & {*main.IMPURE, *main.FILE_FUNCTIONS, *main.UNIT_FUNCTIONS})
 
 
+class OpenPartsAreWeighedTogether(unittest.TestCase):
+    """A pipeline gives several variables other values. Each is an open part of its own."""
+
+    KINDS = ('aws_sns_topic.# name = @', 'aws_iam_role.# name = @', 'aws_vpc.# cidr_block = @', 'aws_sns_topic.# count = @',
+             'aws_s3_bucket.# tags = { a = @ }', 'aws_s3_bucket.# bucket = @', 'x_y.# v = @')
+
+    def case(self, uses):
+        text = block("terraform", block('backend "s3"')) + "".join(
+            block(f'variable "v{at}"') + block(*use.replace("#", f"r{at}").replace("@", f"var.v{at}").split(" ", 1))
+            for at, use in enumerate(uses))
+        flows = {f".github/workflows/w{at}.yml": "jobs:\n  a:\n    steps:\n      - run: terraform apply\n        env:\n"
+                 f"          TF_VAR_v{at}: ${{{{ secrets.«OLD¦NEW» }}}}\n" for at in range(len(uses))}
+        return baselines.repository_of(baselines.Case("", {}, [], {"main.tf": text, **flows}, ""))
+
+    def test_harmless_ones_take_one_forecast(self):
+        with self.case(self.KINDS[:3] * 3):
+            together = sharing.counted_work()["forecasts"]
+            with sharing.switched_off():
+                self.assertEqual(together + 8, sharing.counted_work()["forecasts"])
+
+    def test_the_answer_is_that_of_weighing_each(self):
+        for seed in range(8):
+            with self.case(random.Random(seed).choices(self.KINDS[:3 + seed], k=6)):
+                self.assertFalse(sharing.differs(["-since=HEAD"]), seed)
+
+
 class TheGainIsKept(unittest.TestCase):
 
     def test_the_repository_of_the_benchmark_takes_this_much_work(self):

@@ -57,12 +57,16 @@ COUNTED = {"loads": (main, "load_config"), "graphs": (main, "config_graph"), "fo
 @contextlib.contextmanager
 def switched_off() -> Iterator[None]:
     """Let every evaluator, trial and load do all of its own work."""
-    whole_plan = main.Forecast.plan
+    whole_plan, pending_behind = main.Forecast.plan, main.Forecast.pending_behind
     with contextlib.ExitStack() as stack:
         for owner, name, plain in (
                 (main.Evaluator, "sharing_key", lambda *_: None),
                 (main.Forecast, "borrow_from", lambda *_: None),
-                (main.Forecast, "plan", lambda forecast, for_causes=True: whole_plan(forecast)),
+                (main.Forecast, "plan", lambda forecast, **_: whole_plan(forecast)),
+                (main.Forecast, "pending_behind",
+                 lambda forecast, node, asker, is_inherited: pending_behind(forecast, node, asker, False)),
+                (main.WayBack, "changes_behind", main.WayBack.changes_behind.__wrapped__),
+                (main.Scales, "weigh_together", lambda *_: None),
                 (main.Snapshot, "load_once", main.Snapshot.load),
                 (main, "SLOW_LOOKS", {}),
                 (main, "trials_of", lambda _: {}),
