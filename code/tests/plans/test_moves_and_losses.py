@@ -225,6 +225,11 @@ class DangersOfAReplacement(Specs):
                 then applies to aws_vpc.v too. Two objects cannot both be named "web", so use
                 name_prefix instead of the name.""")
 
+    def test_an_instance_that_is_updated_is_not_called_untouched(self):
+        text = block("aws_iam_role.r", 'name = "r"', 'path = "/«a¦b»/"') + block(
+            "x_y.user", "count = 3", "role = aws_iam_role.r.name", "size = count.index == 2 ? «1¦2» : 1")
+        self.assertIn("does not touch x_y.user[0], x_y.user[1], so they", " ".join(self.findings(text).split()))
+
     def test_a_user_that_does_not_change(self):
         self.says(self.findings(block("aws_iam_role.r", 'name = "r"', 'path = "/«a¦b»/"')
                                 + block("x_y.user", "role = aws_iam_role.r.name")), """

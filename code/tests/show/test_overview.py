@@ -91,6 +91,10 @@ class TheNameOfABox(Pictured):
             self.assertEqual(whole - members, {*self.boxes(f"-exclude={name}")}, name)
             self.assertEqual("", self.run_main("graph", f"-exclude={name}").err)
 
+    def test_a_part_of_its_name_is_not_enough(self):
+        self.files({"old_dns.tf": block("x_y.old")})
+        self.assertIn("matches nothing", self.run_main("graph", "-exclude=dns.tf").err)
+
     def test_a_file_that_is_not_there_is_refused(self):
         self.assertIn('There is no "dns.tf"', self.run_main("graph", "-focus=dns.tf").err)
 
