@@ -49,6 +49,11 @@ class TheLargestBoxOpens(Pictured):
         self.assertEqual({"./main.tf/aws_api_gateway_method.*": 40, "./main.tf/aws_api_gateway_resource.*": 30,
                           "./main.tf/aws_iam_*": 6, "./main.tf/aws_vpc*": 4, "x_y.alone": None}, self.boxes())
 
+    def test_but_no_type_collapses_in_a_picture_that_is_merely_tall(self):
+        self.root(self.many("aws_iam_role", 25)
+                  + "".join(block(f"aws_lambda_function.n{at}", f"role = aws_iam_role.n{at}.arn") for at in range(25)))
+        self.assertEqual([None] * 50, [*self.boxes().values()])
+
     def test_a_file_with_just_one_module_is_that_module(self):
         self.files({**{f"{name}.tf": block(f'module "{name}"', 'source = "./m"') for name in "abcd"},
                     "m/main.tf": self.many("x_y", 25)})
