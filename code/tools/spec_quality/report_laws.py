@@ -84,14 +84,16 @@ def naming(answer: main.ReviewAnswer, causes: dict[bool, list[main.ReportCause]]
 def undone(file: str, lines: set[int]) -> str:
     """Return a file without the edits at some of its lines."""
     old = subprocess.run(["git", "show", f"HEAD:{file}"], capture_output=True, text=True, check=False).stdout.splitlines(True)
-    new = Path(file).read_text(encoding="utf-8").splitlines(True)
+    # The block of a bystander is set aside, or it would change which lines are paired.
+    text, *bystander = re.split(r"(\nlocals \{\n  bystander_\d+ = 1\n\}\n)\Z", Path(file).read_text(encoding="utf-8"))
+    new = text.splitlines(True)
     steps = [step[1:] for step in difflib.SequenceMatcher(None, old, new, autojunk=False).get_opcodes()]
     for first, last, start, end in [(0, len(old), 0, len(new))] if len(old) == len(new) else reversed(steps):
         if last - first == end - start:
             new[start:end] = [old[first + at - start] if at + 1 in lines else new[at] for at in range(start, end)]
         elif lines.intersection(range(start + 1, end + 1)):
             new[start:end] = old[first:last]
-    return "".join(new)
+    return "".join(new + bystander)
 
 
 def undoing(cause: main.ReportCause, options: list[str]) -> Iterator[str]:
