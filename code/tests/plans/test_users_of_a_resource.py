@@ -61,6 +61,18 @@ class HoweverItIsSpelled(Users):
         text += listener("a", f'coalesce("other", {POOL}[0].arn)')
         self.assertEqual([], self.users_everywhere(text)[3])
 
+    def test_a_text_that_is_only_stored_is_not_taken_apart(self):
+        arn = f'join("", {POOL}[*].arn)'
+        text = block("aws_ssm_parameter.p", f"value = {arn}")
+        text += block("aws_lambda_function.f", block("environment", f"variables = {{ POOL = {arn} }}"))
+        self.commit({"main.tf": ROOT_MODULE + pool(1) + text})
+        self.assertEqual([], self.found({"main.tf": ROOT_MODULE + pool(2) + text}))
+
+    def test_explain_and_why_destroy_see_through_a_data_source(self):
+        text = block("data.aws_lb_target_group.d", f"name = {POOL}[0].name") + listener("a", "data.aws_lb_target_group.d.arn")
+        by_explain, _, by_why, _ = self.users_everywhere(text)
+        self.assertEqual([["aws_lb_listener.a"]] * 2, [by_explain, by_why])
+
 
 class WhatBelongsToABucketOrAFunction(Committed):
 
@@ -74,6 +86,12 @@ class WhatBelongsToABucketOrAFunction(Committed):
                             (self.FUNCTION, "aws_lambda_permission.p")):
             dangers = json.loads(self.run_main("diff", "-json", f"-replace={owner}").out)["dangers"]
             self.assertEqual([user], dangers[-1]["users"])
+
+    def test_it_does_not_use_a_role_that_has_the_same_name(self):
+        stack = (ROOT_MODULE + block("aws_iam_role.r", 'name = "worker"', 'path = "%s"')
+                 + block("aws_s3_bucket_policy.p", 'bucket = "worker"', 'policy = "role/${aws_iam_role.r.name}"'))
+        self.commit({"main.tf": stack % "/a/"})
+        self.assertEqual([], self.found({"main.tf": stack % "/b/"}))
 
     def test_one_that_the_plan_updates_stops_nothing(self):
         mapping = block("aws_lambda_event_source_mapping.m", f"function_name = {self.FUNCTION}.function_name")
