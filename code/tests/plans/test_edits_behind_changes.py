@@ -261,8 +261,8 @@ class TheWayBackInAForecast(Committed, Specs):
                  + block("aws_instance.i", "ami = data.x_y.d.id"))
         self.commit({"main.tf": stack % "a"})
         self.root(stack % "b")
-        self.assertIn("It replaces aws_instance.i only because data.x_y.d is read during the apply, on account of"
-                      " of = aws_vpc.v.cidr_block (main.tf:5).", " ".join(self.done("why", "-since=HEAD").split()))
+        self.assertIn("data.x_y.d is read during the apply, since it refers to what changes: of = aws_vpc.v.cidr_block"
+                      " (main.tf:5). Its unknown result replaces aws_instance.i.", " ".join(self.done("why", "-since=HEAD").split()))
 
 
 class WhatCannotBeComputed(Specs):
