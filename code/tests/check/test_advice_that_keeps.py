@@ -173,6 +173,14 @@ class ForTheVersionOfTheStack(Following):
                          [*map(shlex.split, re.findall("terraform state mv (.*)", finding["fix"]))])
         self.assert_only_a_comment_is_pasted(finding)
 
+    def test_no_command_moves_what_a_later_one_takes_out_of_the_state(self):
+        pinned = ROOT_MODULE + block("terraform", 'required_version = "1.0.11"')
+        self.commit({"main.tf": pinned + call("store"), "store/main.tf": BUCKET + block("aws_db_instance.d", 'identifier = "d"')})
+        findings = self.reviewed({"main.tf": pinned + block('module "depot"', 'source = "./store"'),
+                                  "store/main.tf": BUCKET})[1]["findings"]
+        self.assertCountEqual(["mv module.store.aws_s3_bucket.a module.depot.aws_s3_bucket.a", "rm module.store.aws_db_instance.d"],
+                              re.findall("terraform state (.*)", "\n".join(each["fix"] for each in findings)))
+
     def test_commands_take_the_place_of_a_removed_and_an_import_block(self):
         old, new = (block(f"kubernetes_namespace{end}.a", 'metadata { name = "shop" }') for end in ("", "_v1"))
         finding = self.advised_for("~> 1.4.0", old, new)
