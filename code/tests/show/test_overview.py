@@ -59,6 +59,15 @@ class TheLargestBoxOpens(Pictured):
                     "m/main.tf": self.many("x_y", 25)})
         self.assertEqual({f"module.{name}": 25 for name in "abcd"}, self.boxes())
 
+    def test_modules_that_are_not_downloaded_keep_their_names(self):
+        self.root(self.many("x_y", 90) + "".join(block(f'module "{name}"', f'source = "acme/{name}/aws"') for name in "ab"))
+        self.assertEqual({"./main.tf/x_y.*": 90, "module.a": None, "module.b": None}, self.boxes())
+
+    def test_a_file_with_such_a_module_says_so_above_its_name(self):
+        self.files({**{f"{name}.tf": self.many(f"x_{name}", 30) for name in "abcd"},
+                    "e.tf": block("x_y.e") + block('module "e"', 'source = "acme/e/aws"')})
+        self.assertRegex(self.done("graph", "-format=svg"), r">\(incomplete\)</text><text[^>]*>e.tf \(2\)<")
+
     def test_the_smallest_of_many_siblings_stay_together(self):
         self.files({**{f"{name}.tf": self.many(f"x_{name}", 30) for name in "abc"},
                     **{f"small{at}.tf": block(f"x_s.n{at}") for at in range(30)}})
