@@ -163,10 +163,14 @@ class MermaidFollowsOurColumns(Pictured):
         chart = self.chart({("./b.tf", "./a.tf"): 5, ("./a.tf", "./b.tf"): 1})
         self.assertEqual(["n1 <--> n0"], re.findall(r"n\d \S+ n\d", chart))
 
-    def test_the_legend_has_short_lines_and_a_column_of_its_own(self):
-        chart = self.chart({("./b.tf", "./a.tf"): 1})
-        self.assertIn('legend["arrow: needs<br>(7): size"]', chart)
-        self.assertIn("legend ~~~ n1", chart)
+    def test_the_legend_is_one_line_outside_the_frame_of_the_boxes(self):
+        inside, _, outside = self.chart({("./b.tf", "./a.tf"): 1}).rpartition("  end\n")
+        self.assertEqual(["n0", "n1"], re.findall(r'(\w+)\["', inside.partition("subgraph")[2]))
+        self.assertIn('legend["arrow: needs, (7): size"]', outside)
+
+    def test_a_module_that_no_edge_leaves_runs_from_left_to_right_too(self):
+        chart = self.chart({("module.m./b.tf", "module.m./a.tf"): 1})
+        self.assertIn('subgraph "module.m"\n  direction RL\n', chart)
 
 
 class TheFindingsOfAPage(Pictured):
