@@ -151,9 +151,9 @@ class AnyStack(Pictured):
 
 class MermaidFollowsOurColumns(Pictured):
 
-    def chart(self, weights):
+    def chart(self, weights, **marks):
         deps = {node: {need for user, need in weights if user == node} for edge in weights for node in edge}
-        return main.render_mermaid(main.Drawn(deps, sizes=dict.fromkeys(deps, 2), weights=weights))
+        return main.render_mermaid(main.Drawn(deps, sizes=dict.fromkeys(deps, 2), weights=weights, **marks))
 
     def test_what_is_last_is_declared_first(self):
         chart = self.chart({("./c.tf", "./b.tf"): 5, ("./b.tf", "./a.tf"): 5, ("./a.tf", "./c.tf"): 1})
@@ -162,6 +162,11 @@ class MermaidFollowsOurColumns(Pictured):
     def test_two_opposite_edges_are_one_that_starts_at_the_later_box(self):
         chart = self.chart({("./b.tf", "./a.tf"): 5, ("./a.tf", "./b.tf"): 1})
         self.assertEqual(["n1 <--> n0"], re.findall(r"n\d \S+ n\d", chart))
+
+    def test_that_edge_is_dashed_only_if_both_are(self):
+        weights = {("./b.tf", "./a.tf"): 5, ("./a.tf", "./b.tf"): 1}
+        for explicit, arrow in (([*weights][:1], "<-->"), ([*weights][1:], "<-->"), (weights, "<-.->")):
+            self.assertEqual([f"n1 {arrow} n0"], re.findall(r"n\d \S+ n\d", self.chart(weights, explicit={*explicit})))
 
     def test_the_legend_is_one_line_outside_the_frame_of_the_boxes(self):
         inside, _, outside = self.chart({("./b.tf", "./a.tf"): 1}).rpartition("  end\n")
