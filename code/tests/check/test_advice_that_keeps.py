@@ -178,7 +178,8 @@ class ForTheVersionOfTheStack(Following):
         self.commit({"main.tf": pinned + call("store"), "store/main.tf": BUCKET + block("aws_db_instance.d", 'identifier = "d"')})
         findings = self.reviewed({"main.tf": pinned + block('module "depot"', 'source = "./store"'),
                                   "store/main.tf": BUCKET})[1]["findings"]
-        self.assertCountEqual(["mv module.store.aws_s3_bucket.a module.depot.aws_s3_bucket.a", "rm module.store.aws_db_instance.d"],
+        self.assertCountEqual(["mv module.store.aws_s3_bucket.a module.depot.aws_s3_bucket.a",
+                               "rm module.store.aws_db_instance.d"],
                               re.findall("terraform state (.*)", "\n".join(each["fix"] for each in findings)))
 
     def test_commands_take_the_place_of_a_removed_and_an_import_block(self):

@@ -262,7 +262,8 @@ class TheWayBackInAForecast(Committed, Specs):
         self.commit({"main.tf": stack % "a"})
         self.root(stack % "b")
         self.assertIn("data.x_y.d is read during the apply, since it refers to what changes: of = aws_vpc.v.cidr_block"
-                      " (main.tf:5). Its unknown result replaces aws_instance.i.", " ".join(self.done("why", "-since=HEAD").split()))
+                      " (main.tf:5). Its unknown result replaces aws_instance.i.",
+                      " ".join(self.done("why", "-since=HEAD").split()))
 
 
 class WhatCannotBeComputed(Specs):
