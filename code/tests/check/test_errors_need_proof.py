@@ -128,3 +128,21 @@ class TheCommandsAgree(Committed):
             self.assertEqual([1, 2, 1], self.statuses(text), text)
         self.commit({"more.tf": "", "Makefile": "all:\n\t./write-locals > made.tf\n"})
         self.assertEqual([0, 0, 0], self.statuses(output("local.made")))
+
+
+class WhatOnlyLooksInvalid(Committed):
+
+    def test_a_depends_on_that_names_no_output_waits_for_the_module_with_a_warning(self):
+        call = block('module "m"', 'source = "./m"')
+        self.root(call + block("terraform_data.b", "depends_on = [module.m.a]"), m=block("terraform_data.a"))
+        ran = self.run_main("why", "terraform_data.b", "module.m.terraform_data.a")
+        self.assertEqual((0, 0), (ran.status, self.run_main("validate").status))
+        self.assertIn("depends_on names no output", ran.err)
+        self.root(call + block("terraform_data.b", "input = module.m.a"))
+        self.assertEqual(1, self.run_main("validate").status)
+
+    def test_a_module_may_output_a_secret_once_something_calls_it(self):
+        self.commit({"m/main.tf": block("aws_iam_access_key.k") + block('output "o"', "value = aws_iam_access_key.k.secret")})
+        self.assertEqual(2, self.run_main("review", "m").status)
+        self.commit({"live/main.tf": block('module "m"', 'source = "../m"')})
+        self.assertEqual(0, self.run_main("review", "m").status)

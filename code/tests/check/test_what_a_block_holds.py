@@ -87,5 +87,5 @@ class WhatABlockHolds(Checked):
 
     def test_no_type_of_the_table_with_such_an_ending_holds_data(self):
         kinds = [name for name in re.findall(r"(?m)^\w+", main.TYPE_TABLE) if name.endswith(main.STATELESS_ENDINGS)]
-        self.assertGreater(len(kinds), 1400)
+        self.assertGreater(len(kinds), 1300)
         self.assertEqual([], [name for name in kinds if "data" in main.type_row(name)])

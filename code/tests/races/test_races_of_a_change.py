@@ -109,7 +109,7 @@ class Advice(Specs):
                       self.findings(block("aws_security_group.g", 'name = "g"', 'description = "«a¦b»"') + users))
 
     def test_no_moved_block_is_promised_to_keep_what_a_switch_replaces(self):
-        self.assertEqual("data-loss", self.rules(
+        self.assertEqual("data-loss name-taken", self.rules(
             block("aws_db_instance.«a¦b»", 'identifier = "x"', "storage_encrypted = «false¦true»")))
 
     def test_a_json_file_gets_a_comment_that_it_can_hold(self):

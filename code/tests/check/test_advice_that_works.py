@@ -1,0 +1,143 @@
+"""Each piece of advice is pasted, and the check then finds what it has promised."""
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from native import ROOT_MODULE, Committed, block, lock
+
+BUCKET = block("aws_s3_bucket.a", 'bucket = "photos"')
+
+
+class Following(Committed):
+
+    def checked(self, text, **others):
+        """Commit the old side of each «OLD¦NEW», and return the check of the new side."""
+        texts = {"main.tf": ROOT_MODULE + text, **others}
+        old, new = ({name: re.sub(r"(?s)«(.*?)¦(.*?)»", side, texts[name]) for name in texts} for side in (r"\1", r"\2"))
+        self.files(old)
+        self.commit({"commits.txt": repr(texts)})
+        return self.reviewed(new)[1]
+
+    def verdict_with(self, paste, is_merged=False):
+        path = Path(self.path(paste["file"]))
+        path.write_text((path.read_text() if path.exists() else "") + paste["text"].replace("REASON", "We mean it.") + "\n")
+        if is_merged:
+            self.git(f"add {paste['file']}")
+            self.git("commit -qm settings")
+        return self.reviewed({})[1]["verdict"]
+
+
+class AnotherAddressUnderTheSameName(Following):
+
+    def test_a_moved_block_orders_the_two_steps_and_promises_to_keep_nothing(self):
+        for path in ('«¦path = "/b/"»', 'path = "/«a¦b»/"'):
+            [finding] = self.checked(block("aws_iam_role.«a¦b»", 'name = "worker"', path))["findings"]
+            self.assertEqual("name-taken", finding["rule"])
+            self.assertNotIn("keep", finding["message"] + finding["fix"])
+            self.assertEqual("pass", self.verdict_with(finding["paste"][0]))
+
+    def test_another_name_or_another_parent_is_no_clash(self):
+        for text in (block("aws_iam_role.«a¦b»", 'name = "«a¦b»"'),
+                     block("aws_security_group.«a¦b»", 'name = "web"', 'vpc_id = "«a¦b»"'),
+                     block("azurerm_subnet.«a¦b»", 'name = "web"', 'virtual_network_name = "«a¦b»"')):
+            self.assertEqual([], self.checked(text)["findings"], text)
+
+    def test_a_global_name_is_taken_in_any_place(self):
+        for kind, place in (("google_storage_bucket", "location"), ("azurerm_storage_account", "resource_group_name")):
+            text = block(f"{kind}.a", 'name = "n"', f'{place} = "«a¦b»"', "lifecycle { create_before_destroy = true }")
+            self.assertIn("name-taken", [each["rule"] for each in self.checked(text)["findings"]])
+
+
+def function(*lines):
+    return block("aws_lambda_function.f", 'function_name = "f"', 'package_type = "«Zip¦Image»"', *lines)
+
+
+class AChildThatGoesWithItsOwner(Following):
+
+    def test_the_trigger_that_is_offered_recreates_it(self):
+        for of_owner, of_child, key in (("", "", ""), ("count = 2", "count = 2", "[count.index]"), ("count = 1", "", "[0]"),
+                                        ("for_each = { a = 1 }", "for_each = { a = 1 }", "[each.key]")):
+            text = function(of_owner).replace('= "f"', f'= "f${{{key[1:-1] or 0}}}"') + block(
+                "aws_lambda_permission.p", of_child, f"function_name = aws_lambda_function.f{key}.function_name", "# here")
+            [finding] = self.checked(text)["findings"]
+            self.assertIn("also deletes aws_lambda_permission.p", finding["message"])
+            code = finding["fix"].splitlines()[-1]
+            self.assertEqual(f"lifecycle {{ replace_triggered_by = [aws_lambda_function.f{key}.id] }}", code)
+            answer = self.checked(text.replace("# here", f"«¦{code}»"))
+            self.assertEqual(("pass", {"replace"}), (answer["verdict"], {each["action"] for each in answer["changes"]}))
+
+    def test_across_modules_it_takes_a_second_apply(self):
+        child = block('variable "f"') + block("aws_lambda_permission.p", "function_name = var.f")
+        call = block('module "m"', 'source = "./m"', "f = aws_lambda_function.f.function_name")
+        [finding] = self.checked(function() + call, **{"m/main.tf": child})["findings"]
+        self.assertEqual("Accept the finding, and run a second apply right after the first. That recreates"
+                         " module.m.aws_lambda_permission.p.", finding["fix"])
+
+    def test_an_event_source_mapping_outlasts_its_function(self):
+        mapping = block("aws_lambda_event_source_mapping.m", "function_name = aws_lambda_function.f.function_name")
+        self.assertEqual("pass", self.checked(function() + mapping)["verdict"])
+
+
+class AStoredId(Following):
+
+    GROUP = block("aws_security_group.g", 'description = "«a¦b»"')
+    VARIABLE = block("environment", "variables = { G = aws_security_group.g.id }")
+
+    def test_it_is_only_an_update(self):
+        for user in (block("aws_ssm_parameter.u", "value = aws_security_group.g.id"), block("aws_lambda_function.u", self.VARIABLE)):
+            self.assertEqual("pass", self.checked(self.GROUP + user)["verdict"])
+
+    def test_a_link_beside_it_or_in_a_setting_still_stops(self):
+        for user in (block("aws_lambda_function.u", self.VARIABLE, block("vpc_config", "security_group_ids = [aws_security_group.g.id]")),
+                     block("aws_elastic_beanstalk_environment.u", block("setting", "value = aws_security_group.g.id"))):
+            self.assertIn("so the apply may fail", self.checked(self.GROUP + user)["findings"][0]["message"])
+
+
+class ARemovedBlockThatCannotWork(Following):
+
+    MODULE = {"m/main.tf": block('provider "aws"', 'region = "eu-west-1"') + BUCKET}
+    CALL = block('module "m"', 'source = "./m"')
+
+    def test_a_module_with_its_own_provider_gets_state_rm(self):
+        fixes = " ".join(each["fix"] for each in self.checked(f"«{self.CALL}¦»", **self.MODULE)["findings"])
+        self.assertIn("terraform state rm module.m", fixes)
+        self.assertNotIn("removed {", fixes)
+
+    def test_written_anyway_it_is_an_error_that_a_comment_ends_after_state_rm(self):
+        removed = block("removed", "from = module.m", "lifecycle { destroy = false }")
+        [error] = self.checked(f"«{self.CALL}¦{removed}»", **self.MODULE)["findings"]
+        self.assertIn("terraform state rm module.m", error["fix"])
+        self.assertEqual("pass", self.verdict_with(error["paste"][0]))
+
+    def test_a_comment_accepts_the_loss_in_any_version(self):
+        [finding] = self.checked(f"«{BUCKET}¦»")["findings"]
+        [comment] = [each for each in finding["paste"] if each.get("fallback")]
+        self.assertEqual("pass", self.verdict_with(comment))
+
+    def test_no_comment_is_needed_if_required_version_proves_the_block(self):
+        answer = self.checked(block("terraform", 'required_version = ">= 1.10"') + f"«{BUCKET}¦»")
+        self.assertNotIn("minigraph:ignore", str(answer))
+
+
+class SettingsThatEndARiskForGood(Following):
+
+    def settle(self, text, **others):
+        """Merge what the risk offers, and return its reason."""
+        [risk] = [each for each in self.checked(text, **others)["not_compared"] if "paste" in each]
+        self.assertEqual("risk", self.verdict_with(risk["paste"][0]))
+        self.assertEqual("pass", self.verdict_with({**risk["paste"][0], "text": ""}, is_merged=True))
+        return risk["reason"]
+
+    def test_a_row_settles_an_argument_that_is_newer_than_the_table_and_no_other(self):
+        self.assertIn("its table ends at aws 6.", self.settle(block("aws_db_instance.a", "«¦novel = 1»"), **lock("aws", "6.999.0")))
+        self.assertEqual("risk", self.checked(block("aws_db_instance.a", "«¦other = 1»"))["verdict"])
+        self.assertEqual("fail", self.checked(block("aws_db_instance.a", "«¦novel = 1»", 'engine = "«a¦b»"'))["verdict"])
+
+    def test_a_row_settles_an_update_with_a_provider_that_is_older_than_the_table(self):
+        self.settle(block("aws_db_instance.a", 'instance_class = "«a¦b»"'), **lock("aws", "3.70.0"))
+        self.assertEqual("risk", self.checked(block("aws_db_instance.a", "port = «1¦2»"))["verdict"])
+
+    def test_an_environment_block_rules_out_other_values(self):
+        text = block('variable "large"', "default = false") + block("aws_s3_bucket.a", 'bucket = var.large ? "«a¦b»" : "c"')
+        self.assertIn("such as from CI", self.settle(text, **{"terraform.tfvars": "large = false\n"}))
