@@ -30,7 +30,8 @@ class Colours(Specs):
         colored = run(self.directory, "diff", "old", "new", stream=Terminal).out
         self.assertEqual(plain, re.sub(r"\x1b\[[\d;]*m", "", colored))
         self.assertEqual([("1;31", "This"), ("1;33", "Incomplete:"), ("1;31", "error"), ("1;33", "risk"), ("31", "-/+"),
-                          ("31", "-"), ("33", "~"), ("32", "+")], re.findall(r"\x1b\[([1-9][\d;]*)m([^ \x1b]+)", colored))
+                          ("1;31", "!"), ("31", "-"), ("1;31", "!"), ("33", "~"), ("32", "+")],
+                         re.findall(r"\x1b\[([1-9][\d;]*)m([^ \x1b]+)", colored))
         for word in ("-no-color", "-json"):
             self.assertNotIn("\x1b", run(self.directory, "diff", "old", "new", word, stream=Terminal).out)
 

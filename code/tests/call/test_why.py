@@ -43,14 +43,13 @@ class Shop(Stacks):
 
 class APathIsNamedEdgeByEdge(Shop):
     def test_the_shortest_one_with_argument_text_and_place(self) -> None:
-        self.assertEqual(self.done("why", "cloud_machine.shop", "var.region"), (
-            "cloud_machine.shop needs cloud_network.shop: network = cloud_network.shop.id (main.tf:19)\n"
-            "cloud_network.shop needs local.place: zone = local.place (main.tf:11)\n"
-            "local.place needs var.region: place uses var.region (main.tf:7)\n"))
+        self.assertEqual(self.done("why", "cloud_machine.shop", "var.region").splitlines(), [
+            "Yes, through 3 dependencies:", "cloud_machine.shop", "  | network uses .id (main.tf:19)", "cloud_network.shop",
+            "  | zone (main.tf:11)", "local.place", "  | place (main.tf:7)", "var.region"])
 
     def test_all_shows_the_longer_ones_behind_it(self) -> None:
         paths = self.done("why", "-all", "machine.shop", "network.shop").strip().split("\n\n")
-        self.assertEqual([len(path.splitlines()) for path in paths], [1, 2])
+        self.assertEqual([path.count("  | ") for path in paths], [1, 2])
 
     def test_through_the_arguments_and_outputs_of_a_module(self) -> None:
         write(self.directory, "more.tf", 'module "web" {\n  source = "./web"\n  net = cloud_network.shop.id\n}\n'
@@ -59,9 +58,8 @@ class APathIsNamedEdgeByEdge(Shop):
         write(self.path("web"), "main.tf", 'variable "net" {}\nresource "cloud_page" "a" {\n  net = var.net\n}\n'
                                            'output "page" {\n  value = cloud_page.a.id\n}\n')
         steps = [line.split(": ")[0] for line in self.done("why", "cloud_alarm.web", "cloud_network.shop").splitlines()]
-        self.assertEqual(steps, [
-            "cloud_alarm.web needs module.web.output.page", "module.web.output.page needs module.web.cloud_page.a",
-            "module.web.cloud_page.a needs module.web.var.net", "module.web.var.net needs cloud_network.shop"])
+        self.assertEqual(steps[1::2], ["cloud_alarm.web", "module.web.output.page", "module.web.cloud_page.a",
+                                       "module.web.var.net", "cloud_network.shop"])
 
     def test_paths_come_shortest_first_and_no_more_than_asked_for(self) -> None:
         graph = deps("a>b c d, b>e, c>b, d>e, e>f")
@@ -79,11 +77,11 @@ class TheStatusIsTheAnswer(Shop):
 
     def test_1_where_neither_waits(self) -> None:
         ran = self.run_main("why", "cloud_bucket.logs", "cloud_machine.shop")
-        self.assertEqual((ran.status, ran.out), (1, "neither waits for the other: they can run at the same time\n"))
+        self.assertEqual((ran.status, ran.out), (1, "No, neither waits for the other: they can run at the same time\n"))
 
     def test_1_where_it_is_the_other_way_round(self) -> None:
         ran = self.run_main("why", "cloud_address.shop", "cloud_bucket.logs")
-        self.assertEqual((ran.status, ran.out.splitlines()[0]), (1, "It is the other way round:"))
+        self.assertEqual((ran.status, ran.out.splitlines()[0]), (1, "No, it is the other way round:"))
 
     def test_2_for_a_name_that_is_not_there_with_the_nearest_one(self) -> None:
         ran = self.run_main("why", "cloud_machine.shop", "cloud_adress.shop")
@@ -105,7 +103,7 @@ class OtherQuestions(Shop):
             "  cloud_network.shop  network uses .id (main.tf:15)\n\n"
             "Needed by 2 directly, 2 in all:\n"
             "  cloud_machine.shop  address uses .ip (main.tf:20)\n"
-            "  cloud_bucket.logs   depends_on (main.tf:24)\n\n"
+            "  cloud_bucket.logs  depends_on (main.tf:24)\n\n"
             'To see what would change if it were replaced, use "diff -replace=address.shop".\n'))
 
     def test_it_names_the_resources_behind_variables_and_no_constants(self) -> None:
@@ -122,7 +120,7 @@ class OtherQuestions(Shop):
                   m='resource "x_y" "a" {}\nresource "x_y" "b" {}\n')
         text = self.done("why", "hub")
         self.assertIn("  module.m (2 resources)  depends_on (main.tf:2)\n", text)
-        self.assertIn("  ... and 37 more, which -all shows\n", text)
+        self.assertIn("  ... 37 more, among them 37 x_y; -all shows them\n", text)
         self.assertEqual(50, self.done("why", "hub", "-all").count("v uses .id"))
 
     def test_it_does_not_read_the_data_sources_of_its_provider_or_those_that_its_module_waits_for(self) -> None:
@@ -144,8 +142,9 @@ class OtherQuestions(Shop):
         self.assertRegex(self.done("why", "x_db.d", "-var=n=0"), r"\Ax_db.d is switched off")
 
     def test_a_destroy_goes_the_other_way(self) -> None:
-        self.assertEqual(self.done("why", "-destroy", "cloud_network.shop", "cloud_address.shop"),
-                         "cloud_network.shop waits for cloud_address.shop: network = cloud_network.shop.id (main.tf:15)\n")
+        self.assertEqual(self.done("why", "-destroy", "cloud_network.shop", "cloud_address.shop").splitlines(), [
+            "Yes, directly:", "cloud_network.shop", "  | needed by the next one: network uses .id (main.tf:15)",
+            "cloud_address.shop"])
 
     def test_json_has_the_answer_and_its_edges(self) -> None:
         self.assertEqual(json.loads(self.done("why", "-json", "cloud_address.shop", "cloud_network.shop")), {

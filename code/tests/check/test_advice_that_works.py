@@ -85,11 +85,13 @@ class AStoredId(Following):
     VARIABLE = block("environment", "variables = { G = aws_security_group.g.id }")
 
     def test_it_is_only_an_update(self):
-        for user in (block("aws_ssm_parameter.u", "value = aws_security_group.g.id"), block("aws_lambda_function.u", self.VARIABLE)):
+        for user in (block("aws_ssm_parameter.u", "value = aws_security_group.g.id"),
+                     block("aws_lambda_function.u", self.VARIABLE)):
             self.assertEqual("pass", self.checked(self.GROUP + user)["verdict"])
 
     def test_a_link_beside_it_or_in_a_setting_still_stops(self):
-        for user in (block("aws_lambda_function.u", self.VARIABLE, block("vpc_config", "security_group_ids = [aws_security_group.g.id]")),
+        for user in (block("aws_lambda_function.u", self.VARIABLE,
+                           block("vpc_config", "security_group_ids = [aws_security_group.g.id]")),
                      block("aws_elastic_beanstalk_environment.u", block("setting", "value = aws_security_group.g.id"))):
             self.assertIn("so the apply may fail", self.checked(self.GROUP + user)["findings"][0]["message"])
 
@@ -130,7 +132,8 @@ class SettingsThatEndARiskForGood(Following):
         return risk["reason"]
 
     def test_a_row_settles_an_argument_that_is_newer_than_the_table_and_no_other(self):
-        self.assertIn("its table ends at aws 6.", self.settle(block("aws_db_instance.a", "«¦novel = 1»"), **lock("aws", "6.999.0")))
+        self.assertIn("its table ends at aws 6.",
+                      self.settle(block("aws_db_instance.a", "«¦novel = 1»"), **lock("aws", "6.999.0")))
         self.assertEqual("risk", self.checked(block("aws_db_instance.a", "«¦other = 1»"))["verdict"])
         self.assertEqual("fail", self.checked(block("aws_db_instance.a", "«¦novel = 1»", 'engine = "«a¦b»"'))["verdict"])
 

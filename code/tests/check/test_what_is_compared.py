@@ -189,8 +189,7 @@ class Revisions(Committed, Specs):
         self.git("tag first")
         self.commit({"main.tf": VPC.replace('"a"', '"b"')})
         self.root("")
-        self.says(self.told("diff", "first..HEAD~0").partition("applied:")[2], """
-            1 to replace.
+        self.says(self.told("diff", "first..HEAD~0").partition("\n\n")[2], """
             -/+ aws_vpc.v: cidr_block "a" -> "b" (main.tf:2)
 
             The order is the same.""")

@@ -215,16 +215,13 @@ class OnlyWhatIsSureFailsTheCheck(Edited):
 class HowItIsTold(Edited):
 
     def test_diff_has_the_changes_with_the_edited_line_and_then_the_order(self):
-        self.assertEqual("""\
-Forecast in prod, if old is what was applied: 1 to replace, 1 to update.
--/+ aws_db_instance.main: storage_encrypted false -> true (new/prod.tfvars:2)
-  ~ aws_ssm_parameter.host: value comes from aws_db_instance.main.address
-
-The order is the same.
-""", "Forecast" + self.compared({"prod.tfvars": "\nsafe = «false¦true»", "main.tf": block('variable "safe"')
-                    + block("aws_db_instance.main", "port = «1¦2»", "storage_encrypted = var.safe")
-                    + block("aws_ssm_parameter.host", "value = aws_db_instance.main.address")}).out.partition("Forecast")[2]
-            .partition("\nIf this is intended")[0])
+        text = self.compared({"prod.tfvars": "\nsafe = «false¦true»", "main.tf": block('variable "safe"')
+                              + block("aws_db_instance.main", "port = «1¦2»", "storage_encrypted = var.safe")
+                              + block("aws_ssm_parameter.host", "value = aws_db_instance.main.address")}).out
+        self.assertEqual(["Forecast in prod: 1 to replace, 1 to update.", "This assumes that old is what was applied."],
+                         text.splitlines()[1:3])
+        self.assertRegex(text, r"-/\+ aws_db_instance.main(:|  ! loss)\s+storage_encrypted false -> true\s+"
+                               r"\(new/prod.tfvars:2\).*\n  ~   aws_ssm_parameter.host  \(value\)\n\nThe order is the same.")
 
     def test_secrets_stay_hidden(self):
         told = self.compared(block('variable "v"', 'default = "canary«1¦2»"', "sensitive = true")

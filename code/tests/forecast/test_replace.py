@@ -40,7 +40,7 @@ class TheForecast(Supposed):
     def test_it_needs_no_git_and_follows_the_unknown_values(self):
         self.root(CHAIN)
         self.assertEqual("replace net, update route, replace sub", self.changes("terraform_data.net"))
-        self.assertIn("sub: triggers_replace comes from terraform_data.net.id", self.done("diff", "-replace=terraform_data.net"))
+        self.assertIn("-/+   terraform_data.sub  (triggers_replace)", self.done("diff", "-replace=terraform_data.net"))
 
     def test_an_uncommitted_edit_counts_as_applied_unless_a_revision_is_named(self):
         self.commit({"main.tf": CHAIN})
@@ -166,11 +166,10 @@ class AQuestion(Supposed):
 
     def test_each_loss_has_one_line_without_advice_and_the_forecast_follows(self):
         self.root(block("aws_kms_key.k") + block("aws_backup_vault.v", 'name = "v"', "kms_key_arn = aws_kms_key.k.arn"))
-        self.assertEqual(["Losses and dangers:", "  The data in aws_backup_vault.v would be lost.",
-                          "  The key of aws_kms_key.k would be lost, and cannot be made again.", "",
-                          "Forecast, if the current configuration is what was applied: 2 to replace.",
-                          "-/+ aws_backup_vault.v: kms_key_arn comes from aws_kms_key.k.arn",
-                          "-/+ aws_kms_key.k: named with -replace"],
+        self.assertEqual(["Forecast: 2 to replace.", "This assumes that the current configuration is what was applied.", "",
+                          "Losses:", "  aws_backup_vault.v, with its data",
+                          "  aws_kms_key.k, with its key, which cannot be made again", "",
+                          "-/+ aws_kms_key.k: named with -replace  ! loss", "-/+   aws_backup_vault.v  (kms_key_arn)  ! loss"],
                          self.done("diff", "-replace=aws_kms_key.k").splitlines())
 
     def test_the_first_doubt_of_each_kind_is_told_with_its_reason(self):
@@ -180,7 +179,7 @@ class AQuestion(Supposed):
         self.assertEqual(1, said.count("supposing that it exists"))
         self.assertRegex(said, r"Why it is uncertain: terraform_data.b\[0\]: That depends on .* Add -all for 1 more")
         self.assertNotIn("c[0]: That", said)
-        self.assertIn("c[0]: It may", self.done("diff", "-replace=terraform_data.a", "-all"))
+        self.assertRegex(self.done("diff", "-replace=terraform_data.a", "-all"), r"c\[0\]:\s+It may")
 
     def test_an_uncertain_replacement_of_what_holds_data_says_so(self):
         self.root(block('variable "n"') + block("random_id.a")
@@ -201,7 +200,7 @@ class AQuestion(Supposed):
 
     def test_an_environment_is_called_one(self):
         self.files({"main.tf": block('variable "n"') + block("terraform_data.x", "input = var.n"), "blue.tfvars": "n = 1"})
-        self.assertIn("Forecast for the environment blue, if", self.done("diff", "-replace=terraform_data.x"))
+        self.assertIn("Forecast in blue: ", self.done("diff", "-replace=terraform_data.x"))
 
     def test_an_error_in_the_files_is_said_to_weaken_the_forecast(self):
         self.root(block("aws_vpc.a", "cidr_block = var.nowhere"))
@@ -261,7 +260,7 @@ class Dependents(Supposed):
                   m=block('variable "v"') + block("data.x_y.d", "v = var.v") + block("x_y.user", "v = data.x_y.d.id")
                   + block("x_y.next", "v = x_y.user.id") + block("x_y.bystander"))
         text = self.done("why", "x_y.queue")
-        self.assertIn("Needed by 1 directly, 2 in all:\n  in module.m:\n    x_y.user  v, through data.x_y.d.id", text)
+        self.assertIn("Needed by 1 directly, 2 in all:\n  module.m.x_y.user  v, through data.x_y.d.id", text)
         self.assertRegex(text, r'"diff -replace=x_y.queue".\n\Z')
         found = self.answer("why", "x_y.queue")
         self.assertEqual(["module.m.var.v", "x_y.off"], [each["address"] for each in found["needed_by"]])
@@ -308,7 +307,7 @@ class AtTheRootOfAMonorepo(Supposed):
         self.files({"app/m.tf": block('module "m"', 'source = "a/b/c"'),
                     "app/.terraform/modules/modules.json": json.dumps(listed),
                     "app/.terraform/modules/m/main.tf": block("x_y.deep") + block("x_y.user", "v = x_y.deep.id")})
-        self.assertIn("in module.m:\n    x_y.user", self.run_main("why", "x_y.deep").out)
+        self.assertIn("module.m.x_y.user", self.run_main("why", "x_y.deep").out)
 
     def test_a_wrong_one_gets_the_nearest_of_any_stack(self):
         for words in self.commands("terraform_data.nett"):

@@ -231,7 +231,9 @@ class AGuard(Losses):
 class APassThatLetsAMachineGo(Specs):
 
     def head(self, text):
-        return " ".join(self.compared(block('variable "x"') + text).out.partition("\n\n")[0].split())
+        head = self.compared(block('variable "x"') + text).out.partition("\n\n")[0]
+        verdict, _totals, _assumption, *grounds = head.splitlines()
+        return " ".join([verdict, *grounds])
 
     def test_it_names_the_machine_and_its_root_disk(self):
         self.assertEqual("This change passes. No resource that is known to hold data is destroyed. Machines destroyed or"

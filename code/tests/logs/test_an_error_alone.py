@@ -106,7 +106,7 @@ class NoDeadEnds(Asking):
 
     def test_why_at_the_top_finds_the_stack_or_lists_those_that_fit(self):
         self.files({"app/main.tf": RACE, "web/main.tf": ROLE + block("aws_vpc.v")})
-        self.assertIn("aws_iam_role.r.arn", self.run_main("why", "aws_lambda_function.f", "aws_iam_role.r").out)
+        self.assertIn("role uses .arn", self.run_main("why", "aws_lambda_function.f", "aws_iam_role.r").out)
         self.assertEqual(2, self.run_main("why", "aws_iam_role.r").err.count(" why aws_iam_role.r"))
         self.assertIn("No stack has both", self.run_main("why", "aws_lambda_function.f", "aws_vpc.v").err)
 

@@ -342,27 +342,21 @@ class LargeStacks(InStack):
                    module={f"m{number}": {"source": "./m"} for number in range(modules)})
         return self.done("order", *words).splitlines()
 
-    def test_names_stand_by_module_where_there_is_room(self) -> None:
+    def test_each_name_has_a_row_where_there_is_room(self) -> None:
         lines = self.order(2)
-        self.assertEqual(["42 resources in 2 waves", "", "wave 1 (41):", "  x_y.a", "  module.m0:"], lines[:5])
-        self.assertIn("x_y.r0, .r1, .r10,", lines[5])
-        self.assertEqual(["critical path (2 steps):", "   1 x_y.a", "   2 x_y.b"], lines[-3:])
+        self.assertEqual(["42 resources in 2 waves. The number says how many resources wait for each.", "", "wave 1 (41):",
+                          "  1  x_y.a", "  0  module.m0.x_y.r0"], lines[:5])
+        self.assertEqual(["wave 2 (1):", "  0  x_y.b", "", "critical path (2 steps):", "     x_y.a", "  -> x_y.b"], lines[-6:])
 
-    def test_else_a_module_is_a_name_and_a_number(self) -> None:
+    def test_else_the_rest_is_counted_and_a_small_wave_keeps_its_names(self) -> None:
         lines = self.order(50)
-        self.assertLess(len(lines), 20)
-        self.assertIn("  x_y.a, module.m0 (20), module.m1 (20), ", "\n".join(lines))
-        self.assertEqual(["   1 x_y.a", "   2 x_y.b", "", "Use -all to show every name."], lines[-4:])
+        self.assertLessEqual(len(lines), 60)
+        self.assertEqual(["     ... 956 more, among them 956 x_y", "wave 2 (1):", "  0  x_y.b", "Use -all to show every name."],
+                         lines[-8:-4])
 
-    def test_a_small_wave_keeps_its_names_beside_a_large_one(self) -> None:
-        large = [f"module.a.module.m{number}.x_y.{name}" for number in range(50) for name in "ab"]
-        lines = main.order_lines([large, ["module.a.x_y.c", "module.a.x_y.d"]], [large[0], "module.a.x_y.c"], "resource", False)
-        self.assertIn("wave 1 (100):\n  module.a:\n    module.m0 (2), module.m1 (2),", "\n".join(lines))
-        self.assertIn("wave 2 (2):\n  module.a:\n    x_y.c, .d\n", "\n".join(lines))
-
-    def test_the_name_of_a_stack_has_no_type_to_leave_out(self) -> None:
-        stacks = [f"builders/tf.site{number}" for number in range(30)]
-        self.assertIn("builders/tf.site0, builders/tf.site1,", "\n".join(main.order_lines([stacks], stacks[:1], "stack", True)))
+    def test_the_rest_of_many_stacks_is_told_by_its_folder(self) -> None:
+        stacks = {f"live/{folder}/tf.site{number}": set() for number in range(60) for folder in "ab"}
+        self.assertIn("among them 60 in live/b/\n", main.order_answer(main.Drawn(stacks, noun="stack")).text(False))
 
     def test_all_shows_every_name(self) -> None:
         self.assertEqual(1000, sum(len(re.findall(r"\.r\d", line)) for line in self.order(50, "-all")))

@@ -54,8 +54,8 @@ class TwoThatReferToEachOther(Stacks):
             ran = self.run_main("why", first, second)
             self.assertEqual(ran.status, 2)
             self.assertTrue(ran.out.startswith("They refer to each other:\n"), ran.out)
-            self.assertIn("module.cluster needs module.access: role = module.access.role (main.tf:4)", ran.out)
-            self.assertIn("module.access needs module.cluster: issuer = module.cluster.issuer (main.tf:10)", ran.out)
+            self.assertIn("module.cluster\n  | role uses .role (main.tf:4)\nmodule.access", ran.out)
+            self.assertIn("module.access\n  | issuer uses .issuer (main.tf:10)\nmodule.cluster", ran.out)
             self.assertIn('Run "terraform init" to see which part waits', " ".join(ran.out.split()))
 
     def test_why_lists_what_one_refers_to(self) -> None:

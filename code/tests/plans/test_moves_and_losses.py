@@ -120,12 +120,12 @@ class TheMovedBlockThatIsProposed(Specs):
         report = self.compared({"main.tf": declared("m[2]"), "m/main.tf": block("aws_vpc.«a¦b»")}).out
         self.says(report.partition("New:")[0].replace(f"{self.directory}/", ""), """
             This change fails the check: aws_vpc.a seems to be renamed to aws_vpc.b.
+            Forecast: 2 to delete, 2 to create. This assumes that old is what was applied.
             warning (renamed): aws_vpc.a seems to be renamed to aws_vpc.b at new/m/main.tf:1. That destroys and recreates:
               * 2 instances like module.m[0].aws_vpc.a
               -> A moved block needs Terraform 1.1 or later.
               -> If that is a rename, add this to new/m/main.tf:
                  moved { from = aws_vpc.a to = aws_vpc.b }
-            Forecast, if old is what was applied: 2 to delete, 2 to create.
               - module.m[0].aws_vpc.a: no longer in new/m/main.tf
               - module.m[1].aws_vpc.a: no longer in new/m/main.tf
               + module.m[0].aws_vpc.b

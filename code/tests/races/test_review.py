@@ -533,7 +533,7 @@ class AlikeFindings(Reviewed):
             "  7 places, warning (hidden-dependency):\n"
             "    7 eks clusters can run before aws_iam_role_policy.app\n"
             "    Without these permissions, no node can join the cluster, and a destroy\n      leaves network interfaces behind\n"
-            + "".join(f"      main.tf:{7 + 3 * number} aws_eks_cluster.c{number}\n" for number in range(7)) +
+            + "".join(f"      main.tf:{7 + 3 * number:<2} aws_eks_cluster.c{number}\n" for number in range(7)) +
             "    -> depends_on = [aws_iam_role_policy.app]\n\n"
             "1 finding in 9 resources.\n"))
 

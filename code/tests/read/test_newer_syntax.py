@@ -75,7 +75,7 @@ resource "cloud_door" "front" {
     def test_such_an_id_needs_its_edge_even_beside_depends_on(self) -> None:
         write(self.directory, "main.tf", 'resource "x_y" "a" {}\nresource "x_y" "b" {\n  depends_on = [x_y.a]\n}\n'
               'import {\n  to = x_y.b\n  id = x_y.a.id\n}\n')
-        self.assertIn("id = x_y.a.id", self.done("why", "x_y.b", "x_y.a"))
+        self.assertIn("id uses .id", self.done("why", "x_y.b", "x_y.a"))
         self.assertNotIn("dashed", self.done("graph"))
 
 

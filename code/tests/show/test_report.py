@@ -43,7 +43,7 @@ class AlikeThingsShareALine(Report):
     def test_one_with_another_cause_keeps_its_own(self):
         text = self.compared(block("locals", 'most = "«a¦b»"', 'own = "«c¦d»"') + block(
             "aws_vpc.a", "count = 4", 'cidr_block = count.index == 3 ? local.own : local.most')).out
-        self.assertRegex(text, r"3 instances like aws_vpc.a\[0\].*\n-/\+ aws_vpc.a\[3\]: cidr_block .c.")
+        self.assertRegex(text, r"(?s)3 instances like aws_vpc.a\[0\].*\n-/\+ aws_vpc.a\[3\]:\s+cidr_block .c.")
 
     def test_the_renamed_objects_of_a_block_share_a_finding(self):
         old = block("aws_s3_bucket.a", "count = 9", 'bucket = "n${count.index}"')
@@ -114,7 +114,7 @@ class AlikeThingsShareALine(Report):
     def test_a_long_list_of_unlike_ones_is_cut(self):
         many = "".join(block(f"aws_vpc.n{at}") for at in range(90))
         text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
-        self.assertIn("... and 74 more lines, which -all shows", text)
+        self.assertIn("... 74 more, among them 74 aws_vpc; -all shows them", text)
 
     def test_a_repeated_error_is_printed_once(self):
         broken = "".join(block(f"x_y.{name}", "a = var.gone") for name in "abc")

@@ -50,14 +50,17 @@ critical path (4 steps): network -> cluster -> live/database -> live/shop
 """, self.done("order"))
 
     def test_a_path_between_two_names_each_argument_with_file_and_line(self) -> None:
-        self.assertEqual("""\
-live/shop needs cluster: data.terraform_remote_state.cluster.key = cluster.tfstate (modules/service/main.tf:9)
-cluster needs network: data.terraform_remote_state.network.key = network.tfstate (cluster/main.tf:12)
-""", self.done("why", "shop", "network"))
+        self.assertEqual(self.done("why", "shop", "network").split(), """
+            Yes, through 2 dependencies:
+            live/shop
+              | data.terraform_remote_state.cluster.key = cluster.tfstate (modules/service/main.tf:9)
+            cluster
+              | data.terraform_remote_state.network.key = network.tfstate (cluster/main.tf:12)
+            network""".split())
 
     def test_a_directory_above_some_means_them_all(self) -> None:
         self.assertTrue(self.done("order", "live/").startswith("live/ has 3 stacks, in waves 3 to 4 of 4.\n"))
-        self.assertIn("live/database needs cluster", self.done("why", "live", "cluster"))
+        self.assertIn("Yes, directly:\nlive/database\n", self.done("why", "live", "cluster"))
 
     def test_two_that_nothing_connects_may_still_look_each_other_up(self) -> None:
         self.assertIn("apply that one last", self.run_main("why", "dns", "network").out)
@@ -421,7 +424,7 @@ class Stability(Many):
 
     def test_the_name_of_a_stack_wins_over_that_of_a_directory_above_others(self) -> None:
         self.files({"live/db/a.tf": keeps("d"), "db/tools/a.tf": keeps("t"), "app/a.tf": reads('"d"')})
-        self.assertIn("app needs live/db", self.done("why", "app", "db"))
+        self.assertRegex(self.done("why", "app", "db"), r"(?s)Yes, directly:\napp\n.*\nlive/db\n")
         self.assertIn("db/tools is in wave 1", self.done("order", "db/"))
 
     def test_a_name_may_be_the_end_of_a_path_as_a_shell_completes_it(self) -> None:

@@ -31,7 +31,7 @@ class AName(Specs):
             lambda row: " ".join(main.short_names(row.split(), "db").values()))
 
     def test_a_workspace_gives_its_own(self):
-        self.assertIn("Forecast in live,", self.compared(
+        self.assertIn("Forecast in live:", self.compared(
             block("locals", 'sizes = { live = "«a¦b»", test = "a" }')
             + block("aws_vpc.a", "cidr_block = local.sizes[terraform.workspace]")).out)
 

@@ -94,7 +94,7 @@ class TheKeeperOfAState(Between):
             cannot be determined""")
         self.edges({"app/main.tf": may + sure, "net/main.tf": backend('key = "n"')})
         self.says(run(self.path("top"), "why", "app", "net").out, """
-            app needs net: data.terraform_remote_state.s.key = n (app/main.tf:10)""")
+            Yes, directly: app | data.terraform_remote_state.s.key = n (app/main.tf:10) net""")
 
     def test_settings_that_are_computed_are_not_printed(self):
         def cause(config):

@@ -366,7 +366,7 @@ class Additions(unittest.TestCase):
                                         f"config = {settings}}}\n")):
                 os.mkdir(os.path.join(name, stack))
                 support.write(name, f"{stack}/main.tf", text)
-            self.assertEqual("app needs net: data.terraform_remote_state.n.subpath = net (app/main.tf:5)\n",
+            self.assertEqual("Yes, directly:\napp\n  | data.terraform_remote_state.n.subpath = net (app/main.tf:5)\nnet\n",
                              self.said(name, "why", "app", "net"))
 
     def test_the_new_rule_finds_its_pair(self) -> None:
