@@ -68,15 +68,31 @@ class TheLargestBoxOpens(Pictured):
                     "e.tf": block("x_y.e") + block('module "e"', 'source = "acme/e/aws"')})
         self.assertRegex(self.done("graph", "-format=svg"), r">\(incomplete\)</text><text[^>]*>e.tf \(2\)<")
 
-    def test_the_smallest_of_many_siblings_stay_together(self):
-        self.files({**{f"{name}.tf": self.many(f"x_{name}", 30) for name in "abc"},
+    def test_the_last_of_very_many_siblings_stay_together_but_not_what_holds_data(self):
+        self.files({**{f"{name}.tf": self.many(f"x_{name}", 30) for name in "abc"}, "z.tf": block("aws_kms_key.z"),
                     **{f"small{at}.tf": block(f"x_s.n{at}") for at in range(30)}})
-        self.assertEqual({"./a.tf": 30, "./b.tf": 30, "./c.tf": 30, "./others": 30}, self.boxes())
+        self.assertLessEqual({"./a.tf": 30, "./others": 23, "aws_kms_key.z": None}.items(), self.boxes().items())
+
+    def test_they_never_make_a_cycle(self):
+        for seed in range(20):
+            draw = random.Random(seed)
+            names = [f"{draw.choice(['x_y', 'x_y', 'aws_s3_bucket'])}.n{at}" for at in range(80)]
+            deps = {name: {*draw.sample(names[:at], min(at, 1))} for at, name in enumerate(names)}
+            drawn = main.Drawn(deps, tree={name: [f"./f{at // 2}.tf"] for at, name in enumerate(names)})
+            tree = main.with_others(drawn, main.siblings_for_one_box(drawn)).tree
+            boxes = main.collapsed(drawn, {name: tree[name][0] for name in names}).deps
+            self.assertEqual((True, None), ("./others" in boxes, main.find_cycle(boxes)), seed)
+
+    def test_a_small_graph_gets_an_overview_if_it_is_too_wide(self):
+        for at, name in enumerate("abcd"):
+            self.files({f"{name}.tf": "".join(block(f"x_long_type_name.n{n}", f"v = x_long_type_name.n{n - 1}.id" if n else "")
+                                              for n in range(5 * at, 5 * at + 5))})
+        self.assertEqual({f"./{name}.tf": 5 for name in "abcd"}, self.boxes())
 
     def test_but_not_if_there_is_room_for_them(self):
         self.files({**{f"{name}.tf": self.many(f"x_{name}", 30) for name in "abc"},
                     **{f"small{at}.tf": block(f"x_s.n{at}") for at in range(12)}})
-        self.assertEqual(15, len(self.boxes()))
+        self.assertEqual([15, 4, 11], [len(self.boxes(*words)) for words in ([], ["-focus=others"], ["-exclude=others"])])
 
     def test_a_box_stays_closed_if_its_chain_would_make_the_picture_too_wide(self):
         chain = "".join(block(f"x_link{at}.n", f"v = x_link{at - 1}.n.id" if at else "") for at in range(12))
