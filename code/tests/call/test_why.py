@@ -120,7 +120,7 @@ class OtherQuestions(Shop):
                   m='resource "x_y" "a" {}\nresource "x_y" "b" {}\n')
         text = self.done("why", "hub")
         self.assertIn("  module.m (2 resources)  depends_on (main.tf:2)\n", text)
-        self.assertIn("  ... 37 more, among them 37 x_y; -all shows them\n", text)
+        self.assertIn("  ... 37 more, all x_y; -all shows them\n", text)
         self.assertEqual(50, self.done("why", "hub", "-all").count("v uses .id"))
 
     def test_it_does_not_read_the_data_sources_of_its_provider_or_those_that_its_module_waits_for(self) -> None:

@@ -351,7 +351,7 @@ class LargeStacks(InStack):
     def test_else_the_rest_is_counted_and_a_small_wave_keeps_its_names(self) -> None:
         lines = self.order(50)
         self.assertLessEqual(len(lines), 60)
-        self.assertEqual(["     ... 956 more, among them 956 x_y", "wave 2 (1):", "  0  x_y.b", "Use -all to show every name."],
+        self.assertEqual(["     ... 956 more, all x_y", "wave 2 (1):", "  0  x_y.b", "Use -all to show every name."],
                          lines[-8:-4])
 
     def test_the_rest_of_many_stacks_is_told_by_its_folder(self) -> None:

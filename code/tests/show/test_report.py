@@ -114,7 +114,7 @@ class AlikeThingsShareALine(Report):
     def test_a_long_list_of_unlike_ones_is_cut(self):
         many = "".join(block(f"aws_vpc.n{at}") for at in range(90))
         text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
-        self.assertIn("... 74 more, among them 74 aws_vpc; -all shows them", text)
+        self.assertIn("... 74 more, all aws_vpc; -all shows them", text)
 
     def test_a_repeated_error_is_printed_once(self):
         broken = "".join(block(f"x_y.{name}", "a = var.gone") for name in "abc")

@@ -17,7 +17,7 @@ class ACut(unittest.TestCase):
 
     def test_it_takes_rows_from_the_end_and_counts_resources(self):
         rows = [main.ListRow(name, rank=(-at,), kind="x_y", size=2) for at, name in enumerate("abcd")]
-        self.assertEqual(["  d", "  ... 6 more, among them 6 x_y; -all shows them"], main.list_lines(rows, 1))
+        self.assertEqual(["  d", "  ... 6 more, all x_y; -all shows them"], main.list_lines(rows, 1))
 
     def test_it_shows_each_kind_of_danger_with_its_cause_and_counts_the_others(self):
         rows = [*map(main.ListRow, "abc"), *(main.ListRow(name, dangers=("loss",), parent=2) for name in "de")]
@@ -104,3 +104,8 @@ class AChange(Edited):
         deps = {**{name: set() for name in actions}, "a_b.n1": {"a_b.n0"}}
         self.assertIn("wave 1 (90):\n  0  x_y.z (destroy)\n  1  a_b.n0\n",
                       main.order_answer(main.Drawn(deps, actions=actions)).text(False))
+
+    def test_instances_with_different_causes_share_no_row(self):
+        self.root(block("terraform_data.a", "count = 2")
+                  + block("terraform_data.b", "count = 6", "input = terraform_data.a[count.index % 2].id"))
+        self.assertEqual(2, self.done("diff", "-replace=terraform_data.a").count("~   3 instances like"))
