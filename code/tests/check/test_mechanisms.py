@@ -80,6 +80,7 @@ MECHANISMS = {
     "included_patterns": (empty, "pipelines/edited-file-that-a-makefile-includes-is-a-risk"),
     "is_selected_otherwise": (empty, "data-sources/edited-tag-that-finds-the-subnets-of-a-cluster-is-a-risk"),
     "state_left_by_move": (empty, "terragrunt/moved-unit-whose-state-key-follows-its-path-is-a-risk"),
+    "unfollowed_unit_edits": (empty, "terragrunt/edited-unknown-argument-is-a-risk"),
     "lookups_of_changes": (empty, "data-sources/lookup-of-an-edited-parameter-with-a-one-letter-name-is-a-risk"),
     "variables_set_by_resources": (empty, "pipelines/spacelift-variable-for-a-name-is-a-risk"),
     "no_longer_ignored": (empty, "lifecycle/no-longer-ignoring-a-parameter-value-is-a-risk"),

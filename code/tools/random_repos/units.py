@@ -58,6 +58,13 @@ class Unit:
             inputs[FOCUS] = self.half(self.environment)
         if repository.topic.name == "generate-attribute":
             self.generate_by_attribute()
+        if repository.topic.name == "generated-data":
+            self.generate_data()
+        if repository.topic.name == "working-directory":
+            self.count_by_directory()
+        if repository.topic.name == "bare-include":
+            self.files[f"{self.parent}/bare.hcl"] = block("inputs =", f"{FOCUS} = {inputs.pop(FOCUS)}")
+            self.parts["bare"] = block("include", 'path = "../bare.hcl"')
         common = f"live/_common/{self.stack.name}.hcl"
         top = repository.pick("harmless", "source", "${get_repo_root()}", "../../..")
         self.files[common] = (
@@ -89,6 +96,21 @@ class Unit:
         else:
             self.parts["generate"] = block("generate =", block("lock =", *arguments))
 
+    def generate_data(self) -> None:
+        """Generate a JSON file, which a resource reads."""
+        contents = f"contents = jsonencode({self.repository.text(f'{FOCUS} generated')})"
+        self.parts["data"] = block('generate "data"', 'path = "data.json"', 'if_exists = "overwrite"',
+                                   "disable_signature = true", contents)
+        self.files[f"{self.directory}/data.tf"] = block(
+            'resource "terraform_data" "data"', 'triggers_replace = jsondecode(file("${path.cwd}/data.json"))')
+
+    def count_by_directory(self) -> None:
+        """Add a resource that exists only because the module runs below the unit."""
+        self.files[f"{self.directory}/here.tf"] = block(
+            'resource "terraform_data" "here"',
+            f'count = strcontains(abspath(path.root), "/{self.directory}/") ? 1 : 0',
+            f"triggers_replace = {self.repository.text(f'{FOCUS} generated')}")
+
     def read_config(self, name: str, text: str) -> str:
         """Write a file beside the unit, and return the local value that holds what it defines."""
         self.files[f"{self.parent}/{name}.hcl"] = text
@@ -113,6 +135,8 @@ class Unit:
             "feature": self.from_feature,
             "read-inputs": self.from_read_inputs,
             "read-include": self.from_read_include,
+            "tried-read": self.from_tried_read,
+            "bare-include": self.own,
             "read-dependency": self.from_read_dependency,
             "computed-dependency": self.from_computed_dependency,
             "run-cmd": self.from_command,
@@ -157,6 +181,11 @@ class Unit:
         self.files[f"{self.parent}/{name}_base.hcl"] = block("inputs =", f"k = {value}")
         include = block('include "base"', f'path = "{name}_base.hcl"')
         return self.read_config(name, include) + ".inputs.k"
+
+    def from_tried_read(self, name: str, value: str) -> str:
+        unused = "local.typo" if self.repository.slips(f"{name} typo") else "local.k"
+        self.files[f"{self.parent}/{name}.hcl"] = block("locals", f"k = {value}", f"unused = {unused}")
+        return f'try(read_terragrunt_config("../{name}.hcl").locals.k, "fallback")'
 
     def from_read_dependency(self, name: str, value: str) -> str:
         output = "value"
