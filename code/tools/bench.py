@@ -46,6 +46,7 @@ MEBIBYTES = {100_000: 1024.0}
 GROWTH = 13.0  # every shape, for ten times the resources
 MODULES_SPEEDUP = 5.0  # plan and apply of 1,000 instances in modules, times tofu
 SLOWDOWN = 1.25  # plain stacks, times the program of --against
+UNITS_SLOWDOWN = 1.3  # the same for --units
 WALK_MICROSECONDS = 60.0
 SLEEP_EXCESS = 0.03
 
@@ -972,13 +973,43 @@ def bench_work(options: argparse.Namespace) -> list[str]:
     return []
 
 
+def write_units(directory: Path, word: str) -> None:
+    """Write 200 units that include 50 inputs with a word in each. The last one names their buckets."""
+    labels = "".join(f'  label_{at} = "{word}"\n' for at in range(49))
+    unit = 'include "root" { path = find_in_parent_folders("root.hcl") }\nterraform { source = "../../store" }\n'
+    files = {"live/root.hcl": f'inputs = {{\n{labels}  name = "{word}-${{path_relative_to_include()}}"\n}}\n',
+             "store/main.tf": NAMED_BUCKET, **{f"live/u{at}/terragrunt.hcl": unit for at in range(200)}}
+    for name, text in files.items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(text)
+
+
+def bench_units(options: argparse.Namespace) -> list[str]:
+    """Time the check of 50 edited lines in a file that 200 Terragrunt units include, also beside --against."""
+    with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as holder:
+        top = Path(holder, "repository")
+        write_units(top, "old")
+        commit_all(top)
+        write_units(top, "new")
+        sources = {"this one": MAIN}
+        if options.against:
+            sources[options.against] = other_program(options.against, Path(holder))
+        costs = medians([{name: measure([*minigraph_command(top, "review", source), "-since=HEAD"], top, (2,))
+                          for name, source in sources.items()} for _ in range(options.runs)])
+    print(f"\n50 edited lines for 200 units (median of {options.runs})")
+    print_table(("program", "seconds", "cpu", "MiB"), [(name, *cells(cost)) for name, cost in costs.items()])
+    ratio = costs["this one"].seconds / costs[options.against or "this one"].seconds
+    return [f"200 units: {ratio:.2f} times as long, the target is {UNITS_SLOWDOWN}"] if ratio > UNITS_SLOWDOWN else []
+
+
 # --- the command line -----------------------------------------------------------------
 
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
     "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "edits": bench_edits,
     "repositories": bench_repositories, "layout": bench_layout, "page": bench_page, "startup": bench_startup,
-    "modules": bench_modules, "work": bench_work, "values": bench_values, "platform": bench_platform}
+    "modules": bench_modules, "work": bench_work, "values": bench_values, "platform": bench_platform,
+    "units": bench_units}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
@@ -1008,7 +1039,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
     """Run what was asked for, print the tables, and return 1 where a target was missed."""
     options = read_options(arguments)
     asked = [bench for part, bench in PARTS.items() if getattr(options, part)]
-    asked += [bench_against] if options.against else []
+    asked += [bench_against] if options.against and not options.units else []
     missed = [sentence for bench in asked or [bench_commands] for sentence in bench(options)]
     print("\nEvery target that these figures speak of was met." if not missed else "\nMissed:")
     for sentence in missed:
