@@ -295,7 +295,7 @@ class TwinProviders(Source):
 
 class OneProvider(Source):
 
-    def written(self, *words, **lists):
+    def written(self, *words, old_row="helm_old", **lists):
         """Run a copy of the tool on a main.py with two rows, and return its status, its errors and the new rows.
 
         ``lists`` has other texts for the files beside the tool.
@@ -303,7 +303,7 @@ class OneProvider(Source):
         shutil.copytree(write.HERE, self.path("code/tools/type_table"), dirs_exist_ok=True)
         self.files({f"code/tools/type_table/{name}.txt": text for name, text in lists.items()})
         head = (CODE / "main.py").read_text().partition('\nTYPE_TABLE = r"""\n')[0]
-        self.files({"code/main.py": head + '\nTYPE_TABLE = r"""\ngithub_a | data\nhelm_old\n"""\n'})
+        self.files({"code/main.py": head + f'\nTYPE_TABLE = r"""\ngithub_a | data\n{old_row}\n"""\n'})
         done = subprocess.run([sys.executable, self.path("code/tools/type_table/write.py"), self.path("clones"), *words],
                               capture_output=True, text=True, check=False)
         table = Path(self.path("code/main.py")).read_text().partition('\nTYPE_TABLE = r"""\n')[2]
@@ -332,6 +332,12 @@ class OneProvider(Source):
         if not clone.exists():
             clone.parent.mkdir()
             clone.symlink_to(self.path(".git"))
+
+    def test_a_new_major_version_drops_no_older_one(self) -> None:
+        for major in "1234":
+            self.release(f"v{major}.0.0", '"a": common.Name(true),')
+        self.assertIn("helm | version 2.0.0 4.0.0",
+                      self.written("helm", old_row="helm | version 2.0.0 3.0.0", harmless_types="helm: box")[2])
 
     def test_a_bound_is_the_very_patch_or_candidate_that_changes_the_rule(self) -> None:
         for tag, forces in (("v1.0.0", "false"), ("v1.0.10", "true"), ("v1.1.0", "false"),

@@ -2,8 +2,9 @@
 """Write the table of types at the end of main.py, from the source of the providers and from corrections.txt.
 
 CLONES is a folder with a clone of each provider that is to be read, with its tags. The rows of the other providers
-stay as they are. Every release of the present and the previous major one is read, patches and
-pre-releases too. That takes seconds for a small provider, and a quarter of an hour for all.
+stay as they are. Every release is read from the major one at which the provider's rows begin, patches and
+pre-releases too. A new provider begins at its previous major release. That takes seconds for a small provider,
+and a quarter of an hour for all.
 The types of aws, azurerm and google that hold data are also read in the major releases of OLDER.
 
 A type gets a row only if corrections.txt says what is lost with it, or harmless_types.txt that nothing is, because a row
@@ -19,7 +20,8 @@ import shlex
 import subprocess
 import sys
 import textwrap
-from collections.abc import Container
+import time
+from collections.abc import Container, Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import closing
 from itertools import groupby
@@ -55,7 +57,7 @@ SUFFIXES = {"aws": "-index",  # a third party's copy of the source, by release; 
 TWINS = ("google",)  # the clone without that suffix is read too, as a rule can differ between the two
 WHOLE = ("azuread", "cloudflare", "digitalocean", "fastly", "flux", "github", "hcloud", "helm", "kubernetes",
          "postgresql")
-MAJORS = {"fastly": 5, "google": 3, "okta": 3, "vercel": 4}  # lock files still have the first of so many major releases
+SECOND_OWNERS = {"Telmate": 2, "cloudfoundry": 1}  # where each takes over from the first owner, which no row tells
 # The earlier major releases that teams still lock, and whose clone has them. The fork of aws has
 # the original's tags of version 4, and is much smaller.
 OLDER = {"aws": ("pulumi", (4,)), "azurerm": ("hashicorp", (3,)), "google": ("hashicorp", (4, 5))}
@@ -75,12 +77,19 @@ def release_order(tag: str) -> tuple[list[int], bool, list[str]]:
     return [*map(int, numbers.split("."))], not suffix, words
 
 
-def chosen_tags(tags: list[str], majors: int = 2) -> list[str]:
-    """Return the tags of the last finished major releases and all later ones, the oldest first."""
+def chosen_tags(tags: list[str], oldest: Optional[int] = None) -> list[str]:
+    """Return the tags from one major release on, the oldest first. By default that is the last finished but one."""
     major_of = {tag: release_order(tag)[0][0] for tag in tags if TAG.fullmatch(tag)}
-    newest = max((major for tag, major in major_of.items() if "-" not in tag), default=0)
-    oldest = max(newest + 1 - majors, min(newest, 1))
+    if oldest is None:
+        newest = max((major for tag, major in major_of.items() if "-" not in tag), default=0)
+        oldest = max(newest - 1, min(newest, 1))
     return sorted((tag for tag, major in major_of.items() if major >= oldest), key=release_order)
+
+
+def first_major(provider: str, owner: str) -> Optional[int]:
+    """Return the major release at which the present rows of a provider begin. Teams still lock that one."""
+    row = re.search(rf"(?m)^{provider} \| version (\d+)", MAIN.read_text(encoding="utf-8"))
+    return SECOND_OWNERS.get(owner, int(row[1]) if row else None)
 
 
 def bound_of(release: str) -> str:
@@ -105,7 +114,7 @@ def clone_of(provider: str, owner: str, clones: Path, is_twin: bool = False) -> 
              f"    git clone --bare https://github.com/{owner}/{name} {shlex.quote(str(usual))}")
 
 
-def revisions_of(provider: str, repository: Repository) -> dict[str, str]:
+def revisions_of(repository: Repository, oldest: Optional[int]) -> dict[str, str]:
     """Map each release that is read, such as v1.2.0, to its revision, or stop if there is none.
 
     A release that is newer than all tags is read from its branch, such as release-8.0.0.
@@ -118,7 +127,7 @@ def revisions_of(provider: str, repository: Repository) -> dict[str, str]:
         found = re.search(r"/release-(\d+\.\d+\.\d+)\Z", branch)
         if found and release_order(found[1]) > release_order(tagged[-1]):
             revisions[f"v{found[1]}"] = branch
-    return {release: revisions[release] for release in chosen_tags([*revisions], MAJORS.get(provider, 2))}
+    return {release: revisions[release] for release in chosen_tags([*revisions], oldest)}
 
 
 def older_revisions(repository: Repository, majors: tuple[int, ...]) -> dict[str, str]:
@@ -130,11 +139,22 @@ def older_revisions(repository: Repository, majors: tuple[int, ...]) -> dict[str
     return {tag: tag for tag in sorted(tags, key=release_order)}
 
 
-def documented_types(provider: str, clone: Path) -> set[str]:
+def with_progress(releases: list[str], doing: str) -> Iterator[str]:
+    """Yield some releases, and say every few seconds how far the work on them is."""
+    told = time.monotonic()
+    for number, release in enumerate(releases, 1):
+        if time.monotonic() - told >= 5:
+            print(f"{doing}, release {number} of {len(releases)}", file=sys.stderr, flush=True)
+            told = time.monotonic()
+        yield release
+
+
+def documented_types(provider: str, owner: str, clone: Path) -> set[str]:
     """Return the types that have a page in some release. A few pages are misnamed, so a title or an example must agree."""
     found: set[str] = set()
     with closing(Repository(clone)) as repository:
-        for tag in revisions_of(provider, repository).values():
+        tags = [*revisions_of(repository, first_major(provider, owner)).values()]
+        for tag in with_progress(tags, f"{provider}: reading the documents"):
             pages = repository.git("ls-tree", "--name-only", tag, *DOCS).splitlines()
             names = {f"{provider}_{Path(page).name.partition('.')[0].removeprefix(f'{provider}_')}" for page in pages}
             if names - found:
@@ -153,7 +173,7 @@ def read_missing(provider: str, repository: Repository, commits: list[str], used
     partial = [commit for commit in commits if lacking & readings.get(commit, {}).keys()]
     for unread, is_wanted in ((new, lambda name: provider in WHOLE or name in used),
                               (partial, lambda name: name in lacking)):
-        revisions = (Revision(repository, commit) for commit in unread)
+        revisions = (Revision(repository, commit) for commit in with_progress(unread, f"{provider}: reading the source"))
         for commit, types in zip(unread, rules_by_release(revisions, provider, is_wanted)):
             wanted = {name: rules for name, rules in types.items() if is_wanted(name)}
             readings.setdefault(commit, types).update(wanted)
@@ -172,7 +192,7 @@ def releases_of(provider: str, owner: str, clone: Path, used: set[str], cache: O
     sys.setrecursionlimit(5000)
     with closing(Repository(clone)) as repository:
         chosen = (older_revisions(repository, majors) if majors
-                  else revisions_of(provider, repository))
+                  else revisions_of(repository, first_major(provider, owner)))
         commits = repository.git("rev-parse", *(f"{each}^0" for each in chosen.values())).split()
         count = read_missing(provider, repository, commits, used, readings)
     print(f"{provider}: {len(readings[commits[-1]])} types in {[*chosen][-1]}, read {count} of"
@@ -279,7 +299,8 @@ def main() -> None:
     if options.cache:
         options.cache.mkdir(exist_ok=True)
     rows: dict[str, Row] = {}
-    types = {provider: {name for clone in clones[provider] for name in documented_types(provider, clone)}
+    types = {provider: {name for owner, clone in zip(owners_of(provider), clones[provider])
+                        for name in documented_types(provider, owner, clone)}
              for provider in providers}
     labelled = harmless | holders
     with ProcessPoolExecutor() as pool:
