@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 
 from native import ROOT_MODULE, Committed, block, lock
+from support import run
 
 BUCKET = block("aws_s3_bucket.a", 'bucket = "photos"')
 
@@ -37,9 +38,15 @@ class AnotherAddressUnderTheSameName(Following):
             self.assertNotIn("keep", finding["message"] + finding["fix"])
             self.assertEqual("pass", self.verdict_with(finding["paste"][0]))
 
+    def test_an_image_is_no_parent_and_no_move_helps_what_is_created_first(self):
+        text = block("aws_launch_configuration.«a¦b»", 'name = "web"', 'image_id = "«a¦b»"',
+                     "lifecycle { create_before_destroy = true }")
+        self.assertIn("Apply twice", self.checked(text)["findings"][0]["fix"])
+
     def test_another_name_or_another_parent_is_no_clash(self):
         for text in (block("aws_iam_role.«a¦b»", 'name = "«a¦b»"'),
                      block("aws_security_group.«a¦b»", 'name = "web"', 'vpc_id = "«a¦b»"'),
+                     block("aws_wafv2_ip_set.«a¦b»", 'name = "web"', 'scope = "«REGIONAL¦CLOUDFRONT»"'),
                      block("azurerm_subnet.«a¦b»", 'name = "web"', 'virtual_network_name = "«a¦b»"')):
             self.assertEqual([], self.checked(text)["findings"], text)
 
@@ -73,6 +80,17 @@ class AChildThatGoesWithItsOwner(Following):
         [finding] = self.checked(function() + call, **{"m/main.tf": child})["findings"]
         self.assertEqual("Accept the finding, and run a second apply right after the first. That recreates"
                          " module.m.aws_lambda_permission.p.", finding["fix"])
+
+    def test_so_it_does_if_no_reference_fits_all_instances(self):
+        keys = 'for_each = { a = "a", b = "a" }'
+        text = function(keys).replace('= "f"', "= each.key") + block(
+            "aws_lambda_permission.p", keys, "function_name = aws_lambda_function.f[each.value].function_name")
+        self.assertNotIn("replace_triggered_by", self.checked(text)["findings"][0]["fix"])
+
+    def test_a_database_that_writes_into_a_bucket_is_none(self):
+        text = block("aws_s3_bucket.b", 'bucket = "b"', "object_lock_enabled = «false¦true»") + block(
+            "aws_athena_database.d", "bucket = aws_s3_bucket.b.bucket")
+        self.assertEqual(["data-loss"], [each["rule"] for each in self.checked(text)["findings"]])
 
     def test_an_event_source_mapping_outlasts_its_function(self):
         mapping = block("aws_lambda_event_source_mapping.m", "function_name = aws_lambda_function.f.function_name")
@@ -144,3 +162,14 @@ class SettingsThatEndARiskForGood(Following):
     def test_an_environment_block_rules_out_other_values(self):
         text = block('variable "large"', "default = false") + block("aws_s3_bucket.a", 'bucket = var.large ? "«a¦b»" : "c"')
         self.assertIn("such as from CI", self.settle(text, **{"terraform.tfvars": "large = false\n"}))
+
+
+class AVariableForAStackOutsideTheCheck(Following):
+
+    def test_it_is_a_risk_that_the_check_at_the_root_weighs(self):
+        admin = block("tfe_workspace.w", 'working_directory = "app"') + block(
+            "tfe_variable.v", "workspace_id = tfe_workspace.w.id", 'category = "terraform"', 'key = "v"', 'value = "«a¦b»"')
+        answer = self.checked("", **{"admin/main.tf": ROOT_MODULE + admin, "app/main.tf": ROOT_MODULE + block('variable "v"')})
+        inside = run(self.path("admin"), "review", "-since=HEAD", "-fail-on=risk")
+        self.assertEqual(("pass", 3), (answer["verdict"], inside.status))
+        self.assertIn("Run minigraph at the root", inside.out)

@@ -48,6 +48,10 @@ class APromiseOfTime(Stacks):
         self.assertIn("looks like a lock", report)
         self.assertNotIn("-parallelism", report)
 
+    def test_a_short_queue_beside_the_chain_takes_none_away(self):
+        queue = [main.Timed(f"x_q.a[{at}]", "create", 0, at, at, 0) for at in range(1, 6)]
+        self.assertEqual([[], ["x_q"]], [main.queued_types(queue, chain, best=10) for chain in ([], queue[-1:])])
+
     def test_it_goes_beyond_fifty_workers_if_those_gain(self):
         self.assertIn("-parallelism=60 would take 5s", self.report((at // 10 * 5, at // 10 * 5 + 5) for at in range(60)))
 

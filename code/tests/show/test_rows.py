@@ -109,3 +109,11 @@ class AChange(Edited):
         self.root(block("terraform_data.a", "count = 2")
                   + block("terraform_data.b", "count = 6", "input = terraform_data.a[count.index % 2].id"))
         self.assertEqual(2, self.done("diff", "-replace=terraform_data.a").count("~   3 instances like"))
+
+    def test_dangers_get_their_rows_before_the_other_waves_share_the_rest(self):
+        self.assertEqual([4, 20], main.rows_per_wave([[main.ListRow("a")] * 50, [main.ListRow("b", dangers=("loss",))] * 20], 25))
+
+    def test_a_sure_update_does_not_get_the_mark_of_another_instance(self):
+        text = self.compared(block("aws_opensearch_domain.d", 'for_each = { a = "«1¦2»", b = "1" }',
+                                   "engine_version = each.value", 'tags = { a = "«1¦2»" }')).out
+        self.assertEqual(1, text.count("! possible loss"))
