@@ -36,6 +36,13 @@ class ATerragruntInput(Placing):
     def test_a_renamed_local_on_the_way_is_no_cause(self):
         self.assertEqual(["env.hcl:2"], self.places_in("a = «1¦2»", "«b¦c» = local.a", "name = local.«b¦c»"))
 
+    def test_a_value_keeps_its_line_if_that_is_renamed_or_moved_too(self):
+        self.assertEqual(["env.hcl:2"], self.places_in("«a = 1¦b = 2»", "size = 1", "name = local.«a¦b»"))
+        self.assertEqual(["env.hcl:5"], self.places_in("«a = 1¦# gone»", "size = 1", "name = local.a", "«# none¦a = 2»"))
+
+    def test_a_block_that_comes_where_the_value_goes_is_not_blamed(self):
+        self.assertEqual(["env.hcl"], self.places_in('«name = "prod"¦tags = {\n}»'))
+
     def test_past_the_bound_the_file_has_no_line(self):
         with mock.patch.object(main, "MOST_UNDO_WORK", 0):
             self.assertEqual(["env.hcl"], self.places_in("a = «1¦2»", "b = «1¦2»", "name = «1¦2»"))
