@@ -24,7 +24,7 @@ class Following(Committed):
         path = Path(self.path(paste["file"]))
         path.write_text((path.read_text() if path.exists() else "") + paste["text"].replace("REASON", "We mean it.") + "\n")
         if is_merged:
-            self.git(f"add {paste['file']}")
+            self.git("add .minigraph.hcl")
             self.git("commit -qm settings")
         return self.reviewed({})[1]["verdict"]
 
