@@ -143,7 +143,8 @@ class WhatComesFirst(Report):
 
     def test_a_replacement_that_creates_first_has_its_own_sign(self):
         first = block("lifecycle", "create_before_destroy = true")
-        self.assertIn("\n+/- aws_vpc.a: cidr_block", self.compared(block("aws_vpc.a", 'cidr_block = "«a¦b»"', first)).out)
+        text = self.compared(block("aws_vpc.a", 'cidr_block = "«a¦b»"', first)).out
+        self.assertRegex(text, r"\n\+/- aws_vpc\.a:\s+cidr_block")  # a long path wraps the row
 
     def test_the_markdown_of_one_replacement_has_no_picture(self):
         text = self.after(*({"main.tf": block("aws_vpc.a", f'cidr_block = "{each}"')} for each in "ab"), "-format=markdown").out
