@@ -43,6 +43,14 @@ class ATerragruntInput(Placing):
     def test_a_block_that_comes_where_the_value_goes_is_not_blamed(self):
         self.assertEqual(["env.hcl"], self.places_in('«name = "prod"¦tags = {\n}»'))
 
+    def test_beside_a_name_that_only_terragrunt_resolves_no_bystander_is_blamed(self):
+        for name in ("future.x", "values.x", "include.root.locals.x", "dependency.d.inputs.x"):
+            unit = block("locals", "size = «1¦2»", "a = «1¦2»") + block('dependency "d"', 'config_path = "../d"')
+            unit += 'inputs = { name = "${local.a}-${%s}" }\n' % name
+            with self.subTest(name):
+                self.assertEqual(["app/terragrunt.hcl:3"], self.places(
+                    {"app/main.tf": STORE, "app/terragrunt.hcl": unit, "d/main.tf": STORE, "d/terragrunt.hcl": "inputs = {}\n"}))
+
     def test_past_the_bound_the_file_has_no_line(self):
         with mock.patch.object(main, "MOST_UNDO_WORK", 0):
             self.assertEqual(["env.hcl"], self.places_in("a = «1¦2»", "b = «1¦2»", "name = «1¦2»"))
