@@ -130,6 +130,13 @@ class ARemovedBlockThatCannotWork(Following):
         self.assertIn("terraform state rm module.m", error["fix"])
         self.assertEqual("pass", self.verdict_with(error["paste"][0]))
 
+    def test_a_report_has_the_commands_for_all_such_modules_in_one_code_block(self):
+        calls = "".join(block(f'module "{name}"', 'source = "./m"') for name in "abcde")
+        removed = "".join(block("removed", f"from = module.{name}", "lifecycle { destroy = false }") for name in "abcde")
+        self.checked(f"«{calls}¦{removed}»", **self.MODULE)
+        commands = "".join(f"terraform state rm module.{name}\n" for name in "abcde")
+        self.assertIn(f"```\n{commands}```", run(self.path("."), "review", "-since=HEAD", "-format=markdown").out)
+
     def test_a_comment_accepts_the_loss_in_any_version(self):
         [finding] = self.checked(f"«{BUCKET}¦»")["findings"]
         [comment] = [each for each in finding["paste"] if each.get("fallback")]
