@@ -5,7 +5,7 @@
 
 Lines and branches count alike, as in `coverage report`. What a spec runs in another process does
 not count. FILE records which spec ran which line, for `mutate.py --measured FILE` and
-`coverage html --data-file FILE`.
+`coverage html --data-file FILE`. Without it, Python 3.14 and later measure much faster.
 """
 
 from __future__ import annotations
@@ -64,11 +64,14 @@ def all_specs(code: Path) -> list[unittest.TestCase]:
     return specs
 
 
-def measured(data_file: str) -> Any:
-    """Run the specs and return their coverage, with a context for each. Exit if one fails."""
+def measured(data_file: str, by_spec: bool = True) -> Any:
+    """Run the specs and return their coverage, ``by_spec`` with a context for each. Exit if one fails."""
     import coverage
 
     measure = coverage.Coverage(data_file, branch=True, include=[str(MAIN)], config_file=False)
+    if by_spec:  # sys.monitoring, the default from Python 3.14, sees each line only once
+        measure.set_option("run:core", "ctrace")
+    switch_context = measure.switch_context if by_spec else lambda name: None
     seconds: dict[str, float] = {}
     start = 0.0
 
@@ -77,13 +80,13 @@ def measured(data_file: str) -> Any:
             nonlocal start
             super().stopTest(test)
             seconds[test.id()], start = time.monotonic() - start, time.monotonic()
-            measure.switch_context(next(names, ""))  # already now, so that setUpClass counts too
+            switch_context(next(names, ""))  # already now, so that setUpClass counts too
 
     measure.erase()
     measure.start()
     specs = all_specs(CODE)
     names, start = iter([spec.id() for spec in specs]), time.monotonic()
-    measure.switch_context(next(names))
+    switch_context(next(names))
     runner = unittest.TextTestRunner(resultclass=Result)  # type: ignore[arg-type]
     result = runner.run(unittest.TestSuite(specs))
     measure.stop()
@@ -116,7 +119,7 @@ def main() -> int:
     parser.add_argument("--keep", metavar="FILE")
     keep = parser.parse_args().keep
     with tempfile.TemporaryDirectory() as scratch:
-        *sections, whole = shares(measured(keep or f"{scratch}/coverage"), scratch)
+        *sections, whole = shares(measured(keep or f"{scratch}/coverage", by_spec=bool(keep)), scratch)
     low = [each for each in sections if each.percent < LEAST_IN_A_SECTION]
     low += [whole] if whole.percent < LEAST_IN_ALL else []
     for each in [*sorted(sections, key=lambda each: each.percent)[: max(10, len(low))], whole]:
