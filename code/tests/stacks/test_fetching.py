@@ -104,6 +104,12 @@ class FromGit(WithLibrary):
         text = call("./.terraform/modules/kit/store", 'name = "«a¦b»"') + call(f"{self.url}?ref=v1.0.0", name="kit")
         self.assertEqual(([f"replace {BUCKET}"], []), self.got(text)[:2])
 
+    def test_a_download_for_other_values_of_get_env_serves_the_plain_run_too(self):
+        module = block('variable "name"') + call(f"{self.url}//store?ref=v1.0.0", "name = lower(var.name)")
+        for name, changes in (("«a¦A»", []), ("«a¦b»", [f"replace {BUCKET}"])):
+            unit = f'inputs = {{ name = "{name}", unused = get_env("STAGE", "") }}\n'
+            self.assertEqual((changes, []), self.got({"main.tf": module, "terragrunt.hcl": unit})[:2])
+
     def test_a_release_that_is_computed_is_a_bump_too(self):
         text = block("locals", 'v = "«v1.0.0¦v2.0.0»"') + call(f"{self.url}//store?ref=${{local.v}}")
         self.assertEqual([f"replace {BUCKET}"], self.got(text)[0])
