@@ -180,3 +180,20 @@ class AVariableForAStackOutsideTheCheck(Following):
         inside = run(self.path("admin"), "review", "-since=HEAD", "-fail-on=risk")
         self.assertEqual(("pass", 3), (answer["verdict"], inside.status))
         self.assertIn("Run minigraph at the root", inside.out)
+
+
+class AFindingWhoseAdviceQuotesAName(Following):
+
+    STACK = block('variable "stage"') + block("aws_security_group.g", "name = var.stage", 'description = "«a¦b»"') + block(
+        "aws_instance.i", "vpc_security_group_ids = [aws_security_group.g.id]")
+
+    def test_it_names_each_environment(self):
+        files = {f"{name}.tfvars": f'stage = "{name}"\n' for name in ("dev", "prod")}
+        [finding] = self.checked(self.STACK, **files)["findings"]
+        self.assertIn("This happens in dev, prod.", finding["message"])
+
+    def test_it_names_each_unit(self):
+        files = {f"{name}/terragrunt.hcl": f'terraform {{ source = "../m" }}\ninputs = {{ stage = "{name}" }}\n'
+                 for name in ("dev", "prod")}
+        [finding] = self.checked("", **files, **{"m/main.tf": self.STACK})["findings"]
+        self.assertIn("This happens in dev. It also happens in prod.", finding["message"])
