@@ -47,8 +47,20 @@ class AnotherAddressUnderTheSameName(Following):
         for text in (block("aws_iam_role.«a¦b»", 'name = "«a¦b»"'),
                      block("aws_security_group.«a¦b»", 'name = "web"', 'vpc_id = "«a¦b»"'),
                      block("aws_wafv2_ip_set.«a¦b»", 'name = "web"', 'scope = "«REGIONAL¦CLOUDFRONT»"'),
+                     block("google_compute_disk_resource_policy_attachment.«a¦b»", 'name = "n"', 'disk = "«a¦b»"'),
+                     block("google_sql_user.«a¦b»", 'name = "n"', 'host = "«a¦b»"'),
                      block("azurerm_subnet.«a¦b»", 'name = "web"', 'virtual_network_name = "«a¦b»"')):
             self.assertEqual([], self.checked(text)["findings"], text)
+
+    def test_a_number_or_a_plain_setting_is_no_parent(self):
+        for kind, line in (("aws_lb_target_group", "port = «80¦81»"), ("aws_lb_target_group", 'protocol = "«HTTP¦HTTPS»"'),
+                           ("aws_launch_configuration", 'user_data = "«a¦b»"'), ("google_compute_route", 'dest_range = "«a¦b»"')):
+            [finding] = self.checked(block(f"{kind}.«a¦b»", 'name = "web"', line))["findings"]
+            self.assertEqual("name-taken", finding["rule"])
+
+    def test_what_is_created_first_under_another_parent_is_not_said_to_fail(self):
+        text = block("google_sql_user.a", 'name = "n"', 'host = "«a¦b»"', "lifecycle { create_before_destroy = true }")
+        self.assertIn("That fails if the name", self.checked(text)["findings"][0]["message"])
 
     def test_a_global_name_is_taken_in_any_place(self):
         for kind, place in (("google_storage_bucket", "location"), ("azurerm_storage_account", "resource_group_name")):
