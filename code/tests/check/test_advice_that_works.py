@@ -99,6 +99,13 @@ class AChildThatGoesWithItsOwner(Following):
             "aws_lambda_permission.p", keys, "function_name = aws_lambda_function.f[each.value].function_name")
         self.assertNotIn("replace_triggered_by", self.checked(text)["findings"][0]["fix"])
 
+    def test_so_it_does_if_another_environment_may_lack_the_instance(self):
+        for of_owner, name in (("for_each = toset([var.stage])", "aws_lambda_function.f[var.stage].function_name"),
+                               ('count = var.stage == "a" ? 1 : 0', 'try(aws_lambda_function.f[0].function_name, "x")')):
+            text = block('variable "stage"', 'default = "a"') + function(of_owner) + block(
+                "aws_lambda_permission.p", f"function_name = {name}")
+            self.assertIn("second apply", self.checked(text)["findings"][0]["fix"])
+
     def test_a_database_that_writes_into_a_bucket_is_none(self):
         text = block("aws_s3_bucket.b", 'bucket = "b"', "object_lock_enabled = «false¦true»") + block(
             "aws_athena_database.d", "bucket = aws_s3_bucket.b.bucket")
