@@ -156,6 +156,21 @@ class ARemovedBlockThatCannotWork(Following):
         commands = "".join(f"terraform state rm module.{name}\n" for name in "abcde")
         self.assertIn(f"```\n{commands}```", run(self.path("."), "review", "-since=HEAD", "-format=markdown").out)
 
+    def test_the_command_stays_on_one_line_and_fits_each_environment(self):
+        name = "aws_s3_bucket." + "long" * 15
+        old = block('provider "aws"', 'alias = "old"') + block(name, "provider = aws.old", "for_each = toset([var.stage])")
+        removed = block("removed", f"from = {name}", "lifecycle { destroy = false }")
+        self.checked(block('variable "stage"') + f"«{old}¦{removed}»",
+                     **{"dev.tfvars": 'stage = "dev"\n', "prod.tfvars": 'stage = "prod"\n'})
+        for text in self.run_main("review", "-since=HEAD")[1:]:
+            self.assertEqual({f" {name}"}, {*re.findall("state rm(.*)", text)})
+
+    def test_the_command_leaves_the_part_of_a_module_that_moves(self):
+        new = block("removed", "from = module.m.aws_s3_bucket.a", "lifecycle { destroy = false }") + block(
+            "moved", "from = module.m.aws_vpc.v", "to = aws_vpc.v") + block("aws_vpc.v")
+        [error] = self.checked(f"«{self.CALL}¦{new}»", **{"m/main.tf": self.MODULE["m/main.tf"] + block("aws_vpc.v")})["findings"]
+        self.assertEqual("terraform state rm module.m.aws_s3_bucket.a", error["fix"].splitlines()[-1])
+
     def test_a_comment_accepts_the_loss_in_any_version(self):
         [finding] = self.checked(f"«{BUCKET}¦»")["findings"]
         [comment] = [each for each in finding["paste"] if each.get("fallback")]
