@@ -338,6 +338,14 @@ class NoRoom(InDirectory):
         self.assert_nothing_lost()
         crash.check_converges(self.directory, False)
 
+    def test_a_disk_that_fills_up_during_a_sleep_hides_no_unrecorded_step(self) -> None:
+        """The journal is synced while the sleep runs, and that fails too."""
+        self.write({"resource": {"random_pet": {"a": {"count": 30}}, "time_sleep": {"nap": {"create_duration": "1500ms"}}}})
+        limit = (3000, resource.getrlimit(resource.RLIMIT_FSIZE)[1])
+        ended = crash.run(self.directory, "apply", patch=f"import resource; resource.setrlimit(resource.RLIMIT_FSIZE, {limit})")
+        self.assert_refused(ended)
+        self.assertIn("time_sleep.nap", ended.stderr)
+
     def test_a_full_tmpfs(self) -> None:
         """A file system of 64 KiB fills up during the apply."""
         full = self.directory / "full"
