@@ -65,6 +65,8 @@ class JsonMistakes(Checked):
         ("{'a': 1}", 1, "Invalid JSON", "JSON strings need double quotes"),
         ("{\n// c\n}", 2, "Invalid JSON", 'JSON does not allow comments. Use a property named "//"'),
         ('{"a": local.x}', 1, "Invalid JSON", 'Write a reference inside a string: "${...}"'),
+        *((f'{{\n"a": "${{{call}}}"\n}}', 2, "Invalid JSON", "Put a backslash before each inner quote")
+          for call in ('upper("a")', 'join(",", var.a)', 'join("/", var.a)', 'f({}, "")')),
         ('{"a": NaN}', 1, "Invalid JSON", "NaN"),
         ('{"NaN": "NaN",\n"a": NaN}', 2, "Invalid JSON", "NaN"),
         ('{\n"a": "b}', 2, "Invalid JSON", "Unterminated string"),
