@@ -57,3 +57,86 @@ class AdviceIsForTheCaller(Upgrading):
     def test_no_value_is_to_be_written_into_the_module_of_a_unit(self):
         module = block("aws_iam_role.r", 'name = "«a¦b»"') + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn")
         self.assertNotIn("write the present value", self.upgrade(module, as_unit=True))
+
+
+def variable(name, default, *more):
+    return block(f'variable "{name}"', f"default = {default}", *more)
+
+
+def first_code(comment):
+    return comment.split("```\n")[1]
+
+
+class WhatChangesInsideIsShown(Upgrading):
+
+    def test_the_start_of_the_cascade_has_both_values_below_the_bump(self):
+        comment = self.upgrade(block("aws_iam_role.r", 'name = "«a¦b»"', 'description = "«c¦d»"')
+                               + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn"))
+        self.assertIn("`module.m.source` changes", comment)
+        self.assertIn('In the new version:\n- `aws_iam_role.r`: name changes from `"a"` to `"b"`\n\n', comment)
+
+    def test_a_secret_stays_hidden(self):
+        comment = self.upgrade(variable("v", '"hush-«one¦two»"', "sensitive = true") + block("aws_s3_bucket.b", "bucket = var.v"))
+        self.assertIn("v = OLD_DEFAULT", comment)
+        self.assertNotIn("hush", comment + str(self.checked()))
+
+    def test_an_edit_of_the_call_alone_has_no_such_rows(self):
+        comment = self.upgrade(block('variable "v"') + block("aws_s3_bucket.b", "bucket = var.v"), 'v = "«a¦b»"')
+        self.assertNotRegex(comment, "new version|stay on")
+
+
+class AChangedDefaultGetsItsLine(Upgrading):
+
+    MODULE = (variable("encrypted", "«false¦true»") + variable("group", "«true¦false»") + variable("team", '"«a¦b»"')
+              + block("aws_db_subnet_group.g", "count = var.group ? 1 : 0")
+              + block("aws_db_instance.d", "storage_encrypted = var.encrypted", "tags = { team = var.team }"))
+
+    def verdict_with(self, comment, file="main.tf"):
+        self.files({file: self.text(file).replace("# here", first_code(comment))})
+        return self.checked()["verdict"]
+
+    def test_all_lines_come_at_once_and_the_old_version_comes_last(self):
+        comment = self.upgrade(self.MODULE)
+        self.assertEqual("encrypted = false  # now true\ngroup     = true  # now false\n", first_code(comment))
+        self.assertRegex(comment, r'(?s)To keep what you have, add to module `"m"` at `main.tf:1`.*stay on old1\.\s*\Z')
+        self.assertEqual("pass", self.verdict_with(comment))
+
+    def test_a_unit_gets_them_for_its_inputs(self):
+        comment = self.upgrade(self.MODULE, as_unit=True)
+        self.assertIn("add to the inputs of the unit", comment)
+        self.assertEqual("pass", self.verdict_with(comment, "terragrunt.hcl"))
+
+    def test_any_value_can_be_pasted_also_for_a_repeated_call(self):
+        default = '{ «"a b" = ["$${x}\\n", 1.5, null], ¦»c = [] }'
+        comment = self.upgrade(variable("v", default) + block("aws_s3_bucket.b", "for_each = var.v"), "count = 2")
+        self.assertNotIn("undo", comment)
+        self.assertEqual("pass", self.verdict_with(comment))
+
+    def test_nothing_is_promised_if_another_cause_hides_behind_a_count(self):
+        comment = self.upgrade(variable("on", "«1¦0»") + block("aws_s3_bucket.b", "count = var.on", 'bucket = "«a¦b»"'))
+        self.assertIn("That is not the only cause.", comment)
+        self.assertEqual("fail", self.verdict_with(comment))
+
+    def test_there_is_none_for_a_value_that_the_new_version_refuses(self):
+        rule = "«¦" + block("validation", 'condition = var.v != "a"', 'error_message = "No."') + "»"
+        self.assertNotIn("```", self.upgrade(variable("v", '"«a¦b»"', rule) + block("aws_s3_bucket.b", "bucket = var.v")))
+
+    def test_there_is_none_for_a_call_inside_the_download(self):
+        self.assertNotIn("```", self.upgrade(call("./inner"), **{"inner/main.tf": self.MODULE}))
+
+
+class AMovedBlockComesFirst(Upgrading):
+
+    MODULE = block("aws_iam_role.«a¦b»", 'name = "r"') + block("aws_eks_cluster.c", "role_arn = aws_iam_role.«a¦b».arn")
+
+    def test_it_ends_the_loss_that_a_rename_starts(self):
+        comment = self.upgrade(self.MODULE)
+        self.assertLess(comment.index("moved {"), comment.index("stay on"))
+        self.files({"moved.tf": first_code(comment)})
+        self.assertEqual("pass", self.checked()["verdict"])
+
+    def test_a_unit_gets_it_for_a_file_of_its_own(self):
+        comment = self.upgrade(self.MODULE, as_unit=True)
+        self.assertIn("file beside `terragrunt.hcl`", comment)
+        self.files({"moved.tf": first_code(comment)})
+        self.assertEqual("pass", self.checked()["verdict"])
