@@ -140,3 +140,31 @@ class AMovedBlockComesFirst(Upgrading):
         self.assertIn("file beside `terragrunt.hcl`", comment)
         self.files({"moved.tf": first_code(comment)})
         self.assertEqual("pass", self.checked()["verdict"])
+
+
+class ErrorsComeBeforeForecasts(Upgrading):
+
+    MODULE = variable("«title¦name»", '"x"') + variable("«owner¦team»", '"x"') + block("aws_s3_bucket.b", "bucket = var.«title¦name»")
+
+    def test_each_refused_argument_has_a_row_and_the_loss_follows_as_provisional(self):
+        comment = self.upgrade(self.MODULE, 'title = "a"', 'owner = "a"')
+        for report in (comment, " ".join(self.run_main("diff", "-get").out.split())):
+            self.assertRegex(report, r"(?s)\A\W*This change fails the check.*main.tf:3[^\n]*title.*main.tf:4[^\n]*owner"
+                                     r".*with its data.*This is provisional")
+        self.assertEqual(["lost"], [each["harm"] for each in self.checked()["stakes"]])
+
+    def test_the_loss_of_a_valid_stack_still_leads(self):
+        self.files({"other/main.tf": ROOT_MODULE + block("aws_s3_bucket.b", 'bucket = "a"')})
+        self.upgrade(self.MODULE, 'title = "a"')
+        self.files({"other/main.tf": ROOT_MODULE})
+        self.assertIn("This change loses data: `aws_s3_bucket.b` is removed", self.comment())
+
+    def test_an_input_of_another_type_is_named(self):
+        module = block('variable "users"', "type = «any¦list(string)»") + block("terraform_data.a", "input = var.users")
+        self.assertIn("users: a list is required", self.upgrade(module, "users = { a = aws_vpc.v.id }", root=block("aws_vpc.v")))
+
+    def test_a_version_without_the_folder_asks_for_no_login(self):
+        self.upgrade(self.MODULE)
+        [part] = self.answer(call(f"{self.url}//store?ref=«v1.0.0¦new1»"), "-get")["not_compared"]
+        self.assertIn("so init fails. It has no folder store.", part["reason"])
+        self.assertNotIn("login", part["fix"])

@@ -205,9 +205,10 @@ class FromGit(WithLibrary):
         self.assertEqual(["replace aws_s3_bucket.b"], self.got({"terragrunt.hcl": unit + fallback})[0])
 
     def test_one_that_fails_is_named_once(self):
-        for source, words in (("store?ref=«v1.0.0¦v9»", "v9"), ("«store¦nothing»?ref=v1.0.0", "nothing")):
+        for source, words in (("store?ref=«v1.0.0¦v9»", "could not be fetched. .*v9"),
+                              ("«store¦nothing»?ref=v1.0.0", "has no folder nothing")):
             (reason,) = self.got(call(f"{self.url}//{source}"))[1]
-            self.assertRegex(reason, f"could not be fetched\\. .*{words}")
+            self.assertRegex(reason, words)
             self.assertFalse(self.document["complete"])
 
     def test_two_runs_may_meet(self):
