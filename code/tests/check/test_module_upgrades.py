@@ -5,6 +5,7 @@ import json
 import re
 
 from native import ROOT_MODULE, Committed, block
+from order.test_provider_constraints import requires
 from stacks.test_fetching import WithLibrary, call
 
 
@@ -168,3 +169,14 @@ class ErrorsComeBeforeForecasts(Upgrading):
         [part] = self.answer(call(f"{self.url}//store?ref=«v1.0.0¦new1»"), "-get")["not_compared"]
         self.assertIn("so init fails. It has no folder store.", part["reason"])
         self.assertNotIn("login", part["fix"])
+
+
+class ABumpThatNeedsAnotherProviderVersion(Upgrading):
+
+    def test_a_conflict_names_the_call(self):
+        self.assertIn('`">= 6.0"` is required by `module.m`, called at `main.tf:1`',
+                      self.upgrade(requires(">= «5¦6».0"), root=requires("~> 5.90")))
+
+    def test_so_does_the_risk_of_the_next_major_version(self):
+        self.assertIn('`module.m`, called at `main.tf:1`, now requires `"~> 6.0"`',
+                      self.upgrade(requires("~> «5¦6».0") + block("aws_s3_bucket.b")))
