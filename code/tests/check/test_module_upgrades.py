@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import json
+import random
 import re
 
 from native import ROOT_MODULE, Committed, block
@@ -180,3 +181,37 @@ class ABumpThatNeedsAnotherProviderVersion(Upgrading):
     def test_so_does_the_risk_of_the_next_major_version(self):
         self.assertIn('`module.m`, called at `main.tf:1`, now requires `"~> 6.0"`',
                       self.upgrade(requires("~> «5¦6».0") + block("aws_s3_bucket.b")))
+
+
+class ADownloadIsWeighedLikeALocalCopy(Upgrading):
+
+    READER = block("data.external.e", 'program = ["sh", "${path.module}/name.txt"]')
+    VALUES = ('"«a¦b»"', '"a"', "var.changed", "var.given", 'file("${path.module}/name.txt")', "data.external.e.result.name",
+              'file("${path.module}/${data.aws_region.r.name}.txt")', "random_id.r.hex")
+
+    def test_a_changed_file_stops_only_where_its_reader_names_something_stateful(self):
+        for value in self.VALUES[4:7]:
+            for line, passes in ((f"tags = {{ a = {value} }}", True), (f"bucket = {value}", False)):
+                module = self.READER + block("data.aws_region.r") + block("aws_s3_bucket.b", line) + block("modtm_telemetry.t", line)
+                self.assertEqual(passes, "passes" in self.upgrade(module, **{"name.txt": "«a¦b»"}), line)
+
+    def test_a_drawn_change_has_the_same_verdict_and_the_same_stakes(self):
+        def outcome(answer):
+            return answer["verdict"], {(each["what"], each["harm"]) for each in answer["stakes"]}
+
+        verdicts = set()
+        for seed in range(12):
+            draw = random.Random(seed).choice
+            module = (self.READER + block("data.aws_region.r") + variable("changed", '"«a¦b»"') + variable("given", '"«a¦b»"')
+                      + block("random_id.r", f"keepers = {{ a = {draw(self.VALUES[:-1])} }}")
+                      + block(f"aws_s3_bucket.{draw(['b'] * 5 + ['«b¦c»'])}", draw(["", "", "count = 1", "count = «2¦1»"]),
+                              f"bucket = {draw(self.VALUES)}", f"tags = {{ a = {draw(self.VALUES)} }}"))
+            name = draw(["a", "«a¦b»", "«a¦b»"])
+            self.upgrade(module, 'given = "x"', **{"name.txt": name})
+            downloaded = outcome(self.checked())
+            local = {"main.tf": call("./m", 'given = "x"') + ROOT_MODULE, "m/main.tf": module, "m/name.txt": name}
+            self.commit(side_of(local, r"\1"))
+            self.assertEqual(outcome(self.reviewed(side_of(local, r"\2"))[1]), downloaded, module)
+            self.git("rm -rqf m")
+            verdicts.add(downloaded[0])
+        self.assertEqual({"pass", "risk", "fail"}, verdicts)

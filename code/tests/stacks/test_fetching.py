@@ -481,4 +481,4 @@ class EachDoubtAboutADownloadEarnsItsPlace(WithLibrary):
         text = block("data.external.e", 'program = ["sh", "${path.module}/name.sh"]') + bucket("${data.external.e.result.a}")
         for tag in ("v3.0.0", "v4.0.0"):
             self.release(tag, {"store/main.tf": text, "store/name.sh": f"echo {tag}"})
-        self.is_needed("touches_by_downloads", call(f"{self.url}//store?ref=«v3.0.0¦v4.0.0»"))
+        self.is_needed("differing_downloads", call(f"{self.url}//store?ref=«v3.0.0¦v4.0.0»"))
