@@ -146,7 +146,8 @@ class AMovedBlockComesFirst(Upgrading):
 
 class ErrorsComeBeforeForecasts(Upgrading):
 
-    MODULE = variable("«title¦name»", '"x"') + variable("«owner¦team»", '"x"') + block("aws_s3_bucket.b", "bucket = var.«title¦name»")
+    MODULE = variable("«title¦name»", '"x"') + variable("«owner¦team»", '"x"') + block(
+        "aws_s3_bucket.b", "bucket = var.«title¦name»")
 
     def test_each_refused_argument_has_a_row_and_the_loss_follows_as_provisional(self):
         comment = self.upgrade(self.MODULE, 'title = "a"', 'owner = "a"')
@@ -192,7 +193,8 @@ class ADownloadIsWeighedLikeALocalCopy(Upgrading):
     def test_a_changed_file_stops_only_where_its_reader_names_something_stateful(self):
         for value in self.VALUES[4:7]:
             for line, passes in ((f"tags = {{ a = {value} }}", True), (f"bucket = {value}", False)):
-                module = self.READER + block("data.aws_region.r") + block("aws_s3_bucket.b", line) + block("modtm_telemetry.t", line)
+                module = self.READER + block("data.aws_region.r") + block("aws_s3_bucket.b", line)
+                module += block("modtm_telemetry.t", line)
                 self.assertEqual(passes, "passes" in self.upgrade(module, **{"name.txt": "«a¦b»"}), line)
 
     def test_a_drawn_change_has_the_same_verdict_and_the_same_stakes(self):
@@ -215,3 +217,24 @@ class ADownloadIsWeighedLikeALocalCopy(Upgrading):
             self.git("rm -rqf m")
             verdicts.add(downloaded[0])
         self.assertEqual({"pass", "risk", "fail"}, verdicts)
+
+
+class APassNamesWhatItReplaces(Upgrading):
+
+    def test_a_new_keeper_surely_replaces_unless_it_is_null(self):
+        rows = "- replace `module.m.vsphere_tag.k`\n- replace `module.m.random_id.r`\n"
+        for value, expected in (('""', rows), ("false", rows), ("null", "")):
+            comment = self.upgrade(block("random_id.r", f"keepers = {{ a = 1«¦, b = {value}» }}")
+                                   + block("vsphere_tag.k", "category_id = random_id.r.hex"))
+            self.assertIn("passes", comment)
+            self.assertEqual(expected, "".join(re.findall(r"(?m)^- .*\n", comment)))
+
+    def test_five_rows_stand_before_the_fold(self):
+        comment = self.upgrade(block("aws_vpc.v") + "«" + "".join(block(f"aws_iam_role.r{n}") for n in range(7)) + "¦»")
+        self.assertEqual(5, comment.count("- delete"))
+        self.assertIn("2 more", comment)
+
+    def test_only_an_argument_that_leaves_ignore_changes_is_a_risk(self):
+        for name, verdict in (("latest_restorable_time", "pass"), ("storage_encrypted", "risk")):
+            self.upgrade(block("aws_db_instance.d", f"lifecycle {{ ignore_changes = [«{name}¦»] }}"))
+            self.assertEqual(verdict, self.checked()["verdict"])
