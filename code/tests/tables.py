@@ -104,7 +104,7 @@ class Values(Specs):
     """
 
     scope = random_expressions.SCOPE + block('variable "x"')
-    WORDS = {"has an error|is broken, so": "error", "may be a secret": "secret",
+    WORDS = {"has a value that minigraph cannot|is broken, so": "error", "may be a secret": "secret",
              "is too large": "too large", "": "open"}
 
     def declare(self, codes: list[str]) -> None:

@@ -55,7 +55,7 @@ class ARemovedBlock(Following):
     def test_the_advice_names_a_deleted_neighbour_that_it_does_not_keep(self):
         finding = self.advised(BUCKET + GUARD, "")
         [neighbour] = self.destroyed_after_pasting(finding)
-        self.assertIn(f"That does not keep what depends on it: {neighbour}.", finding["fix"])
+        self.assertIn(f"a does not keep these dependents: {neighbour}.", finding["fix"])
 
 
 class ACommandOnTheState(Following):

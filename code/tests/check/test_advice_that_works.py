@@ -191,7 +191,7 @@ class SettingsThatEndARiskForGood(Following):
         return risk["reason"]
 
     def test_a_row_settles_an_argument_that_is_newer_than_the_table_and_no_other(self):
-        self.assertIn("its table ends at aws 6.",
+        self.assertIn("novel, which minigraph does not know for aws_db_instance.",
                       self.settle(block("aws_db_instance.a", "«¦novel = 1»"), **lock("aws", "6.999.0")))
         self.assertEqual("risk", self.checked(block("aws_db_instance.a", "«¦other = 1»"))["verdict"])
         self.assertEqual("fail", self.checked(block("aws_db_instance.a", "«¦novel = 1»", 'engine = "«a¦b»"'))["verdict"])

@@ -176,7 +176,7 @@ class ItNamesWhatItCannotCompare(Edited):
     def test_each_with_its_reason(self):
         for told, texts in {
             "module.store: Its source or version": REMOTE.replace("1.0.0", "«1¦2».0.0"),
-            "module.m: The change sets its input size": block('module "m"', 'source = "a/b/c"', "size = «1¦2»"),
+            "module.m: The change reaches its input size": block('module "m"', 'source = "a/b/c"', "size = «1¦2»"),
             "The old revision has a file that cannot be read": BUCKET + "«{¦»",
             "The old revision has variables": {"main.tf": DATABASES, "terraform.tfvars": "names = [«¦]»"},
             "is too large": block("x_y.z", "count = «200000¦300000»"),

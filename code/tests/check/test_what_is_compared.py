@@ -154,7 +154,7 @@ class WhatIsLeftOut(Specs):
             source = "a/b/c"; version = "«1¦2»"
                 ->  module.m: Its source or version has changed, and minigraph needs the files of both versions.
             source = "a/b/c"; size = «1¦2»
-                ->  module.m: The change sets its input size, but the module is not downloaded.
+                ->  module.m: The change reaches its input size, but the module is not downloaded.
             source = "a/b/c"; size = «1¦(1)»  ->  nothing""", left_out)
 
     def test_what_only_a_real_plan_can_tell(self):

@@ -186,7 +186,7 @@ class ReleasesThatWereNotRead(Rules):
 
     def test_the_answer_names_it_and_a_row_of_the_team_settles_it(self):
         texts = {"main.tf": block("aws_vpc.a", 'newer = "«a¦b»"')}
-        self.assertIn("newer, which minigraph does not know for aws_vpc: its table ends at aws 6.", self.left_out(texts))
+        self.assertIn("newer, which minigraph does not know for aws_vpc.", self.left_out(texts))
         self.says(self.forecast({**texts, **types("aws_vpc | arguments newer")}), "update a")
         self.says(self.forecast({**texts, **types("aws_vpc | always newer")}), "replace a")
 

@@ -125,7 +125,7 @@ class Repetition(Specs):
     def test_count_and_for_each_refuse_what_the_real_tools_refuse(self):
         def keys(line):
             self.root(block("x_y.a", line))
-            return re.sub(", which has an error.*", " fails", self.keys())
+            return re.sub(", which has a value that minigraph cannot.*", " fails", self.keys())
         self.agree("""
             count = "2"  ->  0 1
             count = 0 - 1  ->  x_y.a's count at main.tf:2 fails
