@@ -78,8 +78,8 @@ class TheCommand(Explaining):
 
     def test_it_uses_uncommitted_changes_and_says_so(self):
         self.assertEqual("HEAD", self.explained(GROUP + USER, "Error: deleting Security Group: DependencyViolation")["since"])
-        self.assertRegex(self.printed(), r'(?s)^Using your uncommitted changes.*description "a" -> "b" \(main.tf:3\).*'
-                                         r"create_before_destroy = true.*at main.tf:1")
+        self.assertRegex(self.printed(), r'(?s)^Failed.*description "a" -> "b" \(main.tf:3\).*'
+                                         r"create_before_destroy = true.*at main.tf:1.*Using your uncommitted changes")
 
     def test_a_committed_edit_needs_since(self):
         self.explained(GROUP + USER, "Error: deleting Security Group: DependencyViolation")
