@@ -112,7 +112,7 @@ class OtherQuestions(Shop):
         text = self.done("why", "x_db.d")
         self.assertIn("  x_key.k  key, through var.key (main.tf:4)\n", text)
         self.assertNotIn("size", text)
-        self.assertIn("Constants: var.size.", self.done("why", "x_db.d", "-all"))
+        self.assertIn("Other values: var.size.", self.done("why", "x_db.d", "-all"))
 
     def test_a_module_that_it_waits_for_has_one_line_and_a_long_list_is_cut(self) -> None:
         users = "".join(f'resource "x_y" "u{at}" {{ v = x_y.hub.id }}\n' for at in range(50))
