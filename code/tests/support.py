@@ -120,6 +120,10 @@ def unwrapped(text: str) -> str:
     return " ".join(text.split())
 
 
+# For a spec on the layout of rows whose places begin with the temporary directory, which may have a long path.
+with_wide_rows = mock.patch.object(main, "ROW_WIDTH", 1000)
+
+
 def allowed(seconds: float) -> float:
     """Return how long a spec may compute. Measuring the coverage makes it several times slower."""
     return seconds * (5 if sys.gettrace() else 1)

@@ -145,7 +145,7 @@ class ANearMiss(Committed):
         self.git("branch base")
         for words, right in (("check", "review -since=main..."), ("review main...", "review -since=main..."),
                              ("review base", "review -since=base..."), ("order a..b", "order -since=a..b"),
-                             ("diff -since=base...", "diff base...")):
+                             ("diff -base=base...", "diff base...")):
             self.assertIn(f'"minigraph {right}"', self.run_main(*words.split()).err)
 
     def test_the_help_of_each_command_has_an_example_that_it_accepts(self):

@@ -3,7 +3,7 @@ import json
 import os
 
 from native import Stacks
-from support import FIXTURES, deps, main, write
+from support import FIXTURES, deps, main, with_wide_rows, write
 
 SHOP = """
 variable "region" {
@@ -96,6 +96,7 @@ class TheStatusIsTheAnswer(Shop):
 
 
 class OtherQuestions(Shop):
+    @with_wide_rows
     def test_one_name_shows_what_it_needs_and_what_needs_it(self) -> None:
         self.assertEqual(self.done("why", "address.shop"), (
             "cloud_address.shop (main.tf:14), wave 2 of 3\n\n"
@@ -110,10 +111,11 @@ class OtherQuestions(Shop):
         self.root('resource "x_key" "k" {}\nmodule "m" {\n  source = "./m"\n  key = x_key.k.id\n  size = 1\n}\n',
                   m='variable "key" {}\nvariable "size" {}\nresource "x_db" "d" {\n  key = var.key\n  size = var.size\n}\n')
         text = self.done("why", "x_db.d")
-        self.assertIn("  x_key.k  key, through var.key (main.tf:4)\n", text)
+        self.assertIn("x_key.k key, through var.key (m/main.tf:4)", " ".join(text.split()))
         self.assertNotIn("size", text)
         self.assertIn("Other values: var.size.", self.done("why", "x_db.d", "-all"))
 
+    @with_wide_rows
     def test_a_module_that_it_waits_for_has_one_line_and_a_long_list_is_cut(self) -> None:
         users = "".join(f'resource "x_y" "u{at}" {{ v = x_y.hub.id }}\n' for at in range(50))
         self.root('module "m" { source = "./m" }\nresource "x_y" "hub" { depends_on = [module.m] }\n' + users,
@@ -133,7 +135,7 @@ class OtherQuestions(Shop):
         self.root('resource "x_net" "n" {}\nmodule "m" {\n  source = "./m"\n  depends_on = [x_net.n]\n}\n'
                   'resource "x_db" "d" { v = module.m.o }\noutput "o" { value = module.m.o }\n', m='output "o" { value = 1 }\n')
         text = self.done("why", "x_net.n")
-        self.assertIn("v, through module.m.o (main.tf:6, then depends_on of module.m)", text)
+        self.assertIn("v, through module.m.o (main.tf:6, then depends_on of module.m)", " ".join(text.split()))
         self.assertNotIn("Outputs that use it", text)
 
     def test_an_unknown_count_comes_after_the_answer_and_a_count_of_zero_before(self) -> None:

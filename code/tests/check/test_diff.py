@@ -61,13 +61,13 @@ class TheOrder(InRepository):
 
     def test_a_new_edge_has_its_argument_and_what_it_does(self) -> None:
         write(self.directory, "main.tf", FIXED)
-        told = self.done("diff")
+        told = self.done("diff", "-all")
         self.assertIn("New edges:\n  aws_instance.app needs aws_iam_role_policy_attachment.read_releases: depends_on = ", told)
-        self.assertIn("So these now wait, and did not before:\n  aws_instance.app for aws_iam_policy.read_releases", told)
+        self.assertIn("These now wait, and did not before:\n  aws_instance.app for aws_iam_policy.read_releases", told)
 
     def test_a_resource_without_edges_is_named(self) -> None:
         write(self.directory, "main.tf", STACK + 'resource "aws_sqs_queue" "jobs" {}\n')
-        self.assertIn("New:\n  aws_sqs_queue.jobs\n", self.done("diff"))
+        self.assertIn("New:\n  aws_sqs_queue.jobs\n", self.done("diff", "-all"))
 
     def test_what_is_only_moved_is_the_same(self) -> None:
         os.makedirs(self.path("m"))
@@ -124,7 +124,7 @@ moved {
         write(self.directory, "main.tf", STACK)
         told = self.done("diff", "HEAD")
         self.assertIn("Edges that are gone:", told)
-        self.assertIn("So these no longer wait:", told)
+        self.assertIn("These no longer wait:", told)
         self.assertIn("aws_instance.app can run before", told)
         found = json.loads(self.done("diff", "-json"))
         self.assertEqual((found["same"], [edge["address"] for edge in found["gone"]], len(found["findings"])),

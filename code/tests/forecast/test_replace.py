@@ -6,7 +6,7 @@ import re
 import shlex
 
 from native import Committed, block
-from support import run, unwrapped
+from support import run, unwrapped, with_wide_rows
 
 
 CHAIN = (block("terraform_data.net", 'input = "blue"')
@@ -254,6 +254,7 @@ class Refusals(Supposed):
 
 class Dependents(Supposed):
 
+    @with_wide_rows
     def test_why_goes_on_to_the_resources_and_counts_as_order_does(self):
         self.root(block("x_y.queue") + block('module "m"', 'source = "./m"', "v = x_y.queue.id")
                   + block("x_y.off", "count = 0", "v = x_y.queue.id"),

@@ -118,7 +118,7 @@ class TheMovedBlockThatIsProposed(Specs):
 
     def test_a_move_inside_a_module_is_written_there(self):
         report = self.compared({"main.tf": declared("m[2]"), "m/main.tf": block("aws_vpc.«a¦b»")}).out
-        self.says(report.partition("New:")[0].replace(f"{self.directory}/", ""), """
+        self.says(report.partition("What was there")[0].replace(f"{self.directory}/", ""), """
             This change fails the check: aws_vpc.a seems to be renamed to aws_vpc.b.
             Forecast: 2 to delete, 2 to create. This assumes that old is what was applied.
             warning (renamed): aws_vpc.a seems to be renamed to aws_vpc.b at new/m/main.tf:1. That destroys and recreates:

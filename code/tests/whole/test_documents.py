@@ -28,6 +28,7 @@ from typing import Any, NamedTuple, Sequence
 import cases
 import pictures
 import support
+from baselines import PLACE
 from support import CODE, FIXTURES, main
 
 TOP = CODE.parent
@@ -67,6 +68,7 @@ class Typed(NamedTuple):
     shown: str
     real: str = ""
     status: int = 0
+    absent: Sequence[str] = ()  # each FILE:LINE that it shows, and that cannot be opened from where it runs
 
 
 def blocks(document: str) -> list[Block]:
@@ -105,6 +107,18 @@ def clone(directory: Path, short: bool) -> dict[str, str]:
     return {**kept, "HOME": str(directory / "home"), "PATH": path, "CHECKPOINT_DISABLE": "1"}
 
 
+def noting_places(item: Typed, number: int, document: str) -> str:
+    """Return shell lines that note each place in a sample which neither the work tree nor HEAD has.
+
+    A place opens from where its command runs. In JSON, it begins at the directory of -chdir.
+    """
+    homes = re.findall(r"\(cd (\S+)", item.command) or ["."]
+    homes += sorted({*re.findall(r"-chdir=([\w/-]+)", document)}) if "json" in item.command else []
+    return "".join(f'for home in {" ".join(homes)}; do (cd "$home"; sed -n {line}p {file}; git show HEAD:./{file}'
+                   f' | sed -n {line}p); done 2>/dev/null | grep -q . || echo {file}:{line} >> "$ABSENT/{number}"\n'
+                   for file, line in sorted({*PLACE.findall(item.shown)}))
+
+
 def played(path: Path, short: bool = True) -> list[Typed]:
     """Run the commands of a document as one session of bash and return them with what they printed."""
     document = path.read_text(encoding="utf-8")
@@ -119,11 +133,15 @@ def played(path: Path, short: bool = True) -> list[Typed]:
                 file = directory / block.name.lstrip("/")
                 file.parent.mkdir(parents=True, exist_ok=True)
                 file.write_text(block.text, encoding="utf-8")
-        script = "".join(f'{item.command}\necho "== ended with $? =="\n' for item in typed)
+        (directory / "absent").mkdir()
+        script = "".join(f'{item.command}\necho "== ended with $? =="\n{noting_places(item, at, document)}'
+                         for at, item in enumerate(typed))
         script = re.sub(r"(?<=[ =])/tmp/", lambda _: f"{shlex.quote(str(directory))}/tmp/", script)
         script = script.replace("/path/to/your/stack", "code/fixtures/release")
         done = subprocess.run(["bash"], input=script, cwd=name, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              env=environment, universal_newlines=True, encoding="utf-8")
+                              env={**environment, "ABSENT": str(directory / "absent")}, encoding="utf-8")
+        for file in (directory / "absent").iterdir():
+            typed[int(file.name)] = typed[int(file.name)]._replace(absent=file.read_text().split())
     parts = END_OF_COMMAND.split(support.with_whole_paths(done.stdout).replace(f"{directory}/tmp/", "/tmp/"))
     return [item._replace(real=as_shown(real), status=int(status))
             for item, real, status in zip(typed, parts[::2], parts[1::2])]
@@ -215,6 +233,7 @@ class CommandsAndOutput(unittest.TestCase):
         """Play a document and compare."""
         for item in played(path):
             with self.subTest(item.command, document=path.name):
+                self.assertFalse(item.absent, "these places do not exist")
                 if item.block.language == "sh":
                     self.assertEqual(item.status, 0, item.real)
                 elif not agrees(item.shown, item.real):

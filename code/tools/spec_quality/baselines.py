@@ -51,6 +51,7 @@ RECORDED = "\n=== recorded by baselines.py --accept\n"
 CHANGED_FINGERPRINT = ("a fingerprint has changed, so comments in open pull requests would lapse. Give its rule the next version"
                        " in FINGERPRINTS_CHANGED_IN. If you have edited the files of the case, delete its recorded part.")
 EDIT = re.compile(r"«(.*?)¦(.*?)»", re.DOTALL)
+PLACE = re.compile(r"([\w./-]+\.(?:tf|tofu|tfvars|hcl|json|ya?ml)):(\d+)\b")
 Facts = dict[str, list[str]]  # the lines for each key of a head
 
 
@@ -197,6 +198,16 @@ def has_other_fingerprints(then: str, now: str) -> bool:
     return bool(new_marks - old_marks) and any(each.is_verifiable and not new_marks.issuperset(each.marks) for each in old)
 
 
+def absent_places(case: Case, report: str) -> list[str]:
+    """Return each FILE:LINE of a report that neither revision of a case has."""
+    def has_line(file: str, line: str) -> bool:
+        text = case.files.get(os.path.normpath(file), "")
+        return any(has_line(os.path.join(os.path.dirname(file), each[3:].strip()), line) if each.startswith("-> ")
+                   else int(line) <= len(each.splitlines()) for each in (EDIT.sub(r"\1", text), EDIT.sub(r"\2", text)))
+
+    return sorted({f"{file}:{line}" for file, line in PLACE.findall(report) if not has_line(file, line)})
+
+
 def faults_of(path: Path, accept: bool = False) -> str:
     """Return how the check differs from a case, or "" if it does not."""
     case = parse_case(path.read_text(encoding="utf-8"))
@@ -204,6 +215,7 @@ def faults_of(path: Path, accept: bool = False) -> str:
         facts, recorded = run_check(case.options)
     faults = [f"{path}: {key} must be {lines}, but is {facts.get(key)}\n"
               for key, lines in case.expected.items() if facts.get(key) != lines]
+    faults += [f"{path}: neither revision has the line {place}\n" for place in absent_places(case, recorded)]
     faults += [f"{path}: {CHANGED_FINGERPRINT}\n"] * has_other_fingerprints(case.recorded, recorded)
     if accept and not faults:
         path.write_text(case.written + RECORDED + recorded, encoding="utf-8")
