@@ -112,6 +112,14 @@ class OneDirection(unittest.TestCase):
                       if name in where and order.index(where[name]) > here]
         self.assertEqual(["uses TYPE_TABLE of the table of types"], [each.partition(") ")[2] for each in wrong], wrong)
 
+    def test_not_even_an_annotation_names_a_later_part(self) -> None:
+        order = ["", *(name for kind, name, _ in BANNERS if kind == "part")]
+        parts = {name: order.index(part_at(at)) for at, name in STARTS}
+        home = {name: parts.get(section, 0) for name, section in defined().items()}
+        upward = [name for node in TREE.body for here in [order.index(part_at(node.lineno))]
+                  for name in names_used(node, ()) if home.get(name, 0) > here]
+        self.assertEqual(["TYPE_TABLE"], upward)
+
     def test_every_name_is_defined_once(self) -> None:
         found = [node.name for node in TREE.body if isinstance(node, (ast.FunctionDef, ast.ClassDef))]
         found += [target.id for node in TREE.body if isinstance(node, ast.Assign)
