@@ -49,3 +49,9 @@ class ALateRead(Explaining):
                 + block("x_y.z", "count = length(data.x_y.second.ids)"))
         told = self.told(text, "Invalid count argument\n  with x_y.z,\nThe value cannot be determined until apply.")
         self.assertEqual([*"abcd"], sorted(re.findall(r"-target=random_pet.(\w)", told)))
+
+    def test_they_cover_each_instance_of_its_module(self):
+        module = block("random_pet.a") + block("x_y.z", "count = length(random_pet.a.id)")
+        told = self.told(block('module "m"', 'source = "./m"', "count = 2"), "Invalid count argument\n  with module.m[0].x_y.z,\n"
+                         "The value cannot be determined until apply.", **{"m/main.tf": module})
+        self.assertEqual(["0", "1"], re.findall(r"-target='module.m\[(\d)\].random_pet.a'", told))
