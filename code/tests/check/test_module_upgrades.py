@@ -103,6 +103,9 @@ class AChangedDefaultGetsItsLine(Upgrading):
         self.assertRegex(comment, r'(?s)To keep what you have, add to module `"m"` at `main.tf:1`.*stay on old1\.\s*\Z')
         self.assertEqual("pass", self.verdict_with(comment))
 
+    def test_a_default_that_destroys_nothing_is_only_named(self):
+        self.assertIn("so check them: team.", self.upgrade(self.MODULE))
+
     def test_a_unit_gets_them_for_its_inputs(self):
         comment = self.upgrade(self.MODULE, as_unit=True)
         self.assertIn("add to the inputs of the unit", comment)
