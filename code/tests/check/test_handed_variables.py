@@ -43,6 +43,15 @@ class KnownValuesAreCompared(Handing):
         self.verdict(buckets(entries, "sensitive = true"))
         self.assertIn("* aws_s3_bucket.each, with its data", self.report())
 
+    def test_spacelift_hides_a_value_by_default(self):
+        self.assertEqual("risk", self.verdict(block("spacelift_environment_variable.v", 'name = "TF_VAR_buckets"',
+                                                    'value = jsonencode({ «hush¦b» = { name = "a", team = "" } })')))
+        self.assertNotIn("hush", self.report())
+
+    def test_the_old_value_goes_through_the_old_code(self):
+        app = APP.replace("${var.name}", "${«var.name¦lower(var.name)»}").replace("type =", "default = {}\ntype =")
+        self.assertEqual(["risk", "pass"], [self.verdict(handed("name", name), app) for name in ('"«A¦a»"', '"«a¦A»"')])
+
     def test_a_value_that_is_unknown_unfit_or_new_may_be_any(self):
         for admin in (block('variable "v"') + handed("buckets", 'var.v["«a¦b»"]', "hcl = true"),
                       buckets('a = { name = "«a¦b»" }'), "«¦" + handed("name", '"a"') + "»"):
@@ -58,6 +67,10 @@ class VariablesOfOneRunnerChangeTogether(Handing):
     def test_a_letter_may_move_between_two_of_one_set_but_not_of_two_sets(self):
         self.assertEqual(["pass", "risk"], [
             self.verdict(handed("prefix", '"«a¦ab»"') + handed("name", '"«bc¦c»"', group=group)) for group in ("live", "test")])
+
+    def test_not_if_another_resource_may_override_one_of_them(self):
+        self.assertEqual("risk", self.verdict(handed("prefix", '"«a¦ab»"') + handed("name", '"«bc¦c»"')
+                                              + handed("name", '"own"', group="own")))
 
     def test_two_switches_that_only_destroy_together_stop(self):
         app = APP.replace('bucket = "${var.prefix}${var.name}"', 'count = var.prefix == "b" && var.name == "b" ? 0 : 1')
