@@ -77,6 +77,11 @@ class WhatChangesInsideIsShown(Upgrading):
         self.assertIn("`module.m.source` changes", comment)
         self.assertIn('In the new version:\n- `aws_iam_role.r`: name changes from `"a"` to `"b"`\n\n', comment)
 
+    def test_so_does_another_default_in_a_type(self):
+        module = variable("v", "{}", 'type = object({ a = optional(string, "«a¦b»") })')
+        module += block("aws_s3_bucket.b", "bucket = var.v.a")
+        self.assertRegex(self.upgrade(module), r'(?s)`module.m.source` changes.*from `"a"` to `"b"`.*stay on')
+
     def test_a_secret_stays_hidden(self):
         comment = self.upgrade(variable("v", '"hush-«one¦two»"', "sensitive = true") + block("aws_s3_bucket.b", "bucket = var.v"))
         self.assertIn("v = OLD_DEFAULT", comment)
@@ -108,8 +113,18 @@ class AChangedDefaultGetsItsLine(Upgrading):
 
     def test_a_unit_gets_them_for_its_inputs(self):
         comment = self.upgrade(self.MODULE, as_unit=True)
-        self.assertIn("add to the inputs of the unit", comment)
+        self.assertRegex(comment, "add to the inputs in .*terragrunt.hcl")
         self.assertEqual("pass", self.verdict_with(comment, "terragrunt.hcl"))
+
+    def test_a_line_that_two_environments_need_stands_once(self):
+        self.files({"dev.tfvars": "n = 0\n", "prod.tfvars": "n = 1\n"})
+        module = block('variable "n"') + self.MODULE.replace("? 1", "? var.n")
+        comment = self.upgrade(module, "n = var.n", root=block('variable "n"'))
+        self.assertEqual("pass", self.verdict_with(comment))
+
+    def test_there_is_none_for_a_null_that_chooses_the_new_default(self):
+        module = variable("v", '«null¦"a"»', "«¦nullable = false»") + block("aws_s3_bucket.b", 'bucket = coalesce(var.v, "b")')
+        self.assertNotIn("```", self.upgrade(module))
 
     def test_any_value_can_be_pasted_also_for_a_repeated_call(self):
         default = '{ «"a b" = ["$${x}\\n", 1.5, null], ¦»c = [] }'
