@@ -34,6 +34,13 @@ class EachChangeHangsBelowANamedResource(Stacks):
                   + block("azurerm_role_assignment.r", "principal_id = azurerm_linux_web_app.a.identity[0].principal_id"))
         self.assertIn("-/+   azurerm_role_assignment.r  (principal_id", self.done("diff", "-replace=azurerm_linux_web_app.a"))
 
+    def test_so_does_the_user_of_a_splat_over_an_unknown_count(self):
+        self.root(block("data.aws_availability_zones.z") + block("aws_vpc.v")
+                  + block("aws_subnet.s", "count = length(data.aws_availability_zones.z.names)", "vpc_id = aws_vpc.v.id")
+                  + block('module "m"', 'source = "./m"', "subnets = aws_subnet.s"),
+                  m=block('variable "subnets"') + block("aws_elasticache_serverless_cache.c", "subnet_ids = var.subnets.*.id"))
+        self.assertEqual(["aws_vpc.v"], roots_in(self.done("diff", "-replace=aws_vpc.v")))
+
     def test_a_data_source_in_between_is_named(self):
         self.root(block("aws_iam_role.a") + block("data.aws_route53_zone.z", "depends_on = [aws_iam_role.a]")
                   + block("aws_route53_record.r", "zone_id = data.aws_route53_zone.z.id"))
