@@ -1,0 +1,62 @@
+"""A fresh plan speaks for its own state and inputs, and for no others."""
+from __future__ import annotations
+
+import base64
+import json
+
+from check.test_plans_as_evidence import ENVIRONMENTS, LOWER, VARIABLES, Planning, shown
+from native import ROOT_MODULE, block
+from support import run
+
+NAME = '"${var.owner}-${var.stage}"'
+OLD_BUCKET = "«" + block("aws_s3_bucket.old", 'bucket = "old"') + "¦»"
+VALUES = {"app/terraform.tfvars": 'stage = "dev"\nowner = "acme"\n'}
+
+
+def backend(key):
+    return block("terraform", block('backend "s3"', 'bucket = "states"', f'key = "{key}"'))
+
+
+class ItsSilenceHoldsInItsOwnEnvironment(Planning):
+
+    def verdict(self, head, files):
+        stack = head + VARIABLES + block("aws_s3_bucket.a", f"bucket = {NAME}") + OLD_BUCKET
+        self.assertEqual("fail", self.edit(files={"app/main.tf": stack, **files})["verdict"])
+        return self.with_plans(dev=shown())["verdict"]
+
+    def test_a_stack_with_one_state_and_no_input_from_outside_has_no_other(self):
+        self.assertEqual("pass", self.verdict(backend("a"), VALUES))
+
+    def test_a_variable_from_outside_keeps_the_loss_as_a_risk(self):
+        self.assertEqual("risk", self.verdict(backend("a"), {}))
+        self.assertRegex(self.report(), "aws_s3_bucket.old.*declare")
+
+    def test_so_does_a_state_or_a_workspace_or_a_value_of_the_pipeline(self):
+        self.assertEqual("risk", self.verdict(ROOT_MODULE, VALUES))
+        self.assertEqual("risk", self.verdict(backend("a") + block("locals", "a = terraform.workspace"), VALUES))
+        self.assertEqual("risk", self.verdict(backend("a"), {**VALUES, "app/go.sh": "terraform apply -var stage=$1\n"}))
+
+    def test_until_the_environments_are_declared_or_a_comment_accepts_it(self):
+        self.verdict(ROOT_MODULE, {})
+        self.verdict_with(self.again()["not_compared"][0]["paste"][-1])
+        self.assertEqual("pass", self.again()["verdict"])
+        self.assertEqual("pass", self.verdict(ROOT_MODULE, {".minigraph.hcl": block('environment "dev"', 'stacks = ["app"]')}))
+
+    def test_an_update_of_the_edited_argument_is_no_silence(self):
+        self.edit('"${var.owner}-${var.stage}«¦-2»"', files={})
+        plan = shown(new="acme-dev-2", actions=["update"])
+        self.assertEqual("pass", self.with_plans(dev=plan)["verdict"])
+        plan["resource_changes"][0]["change"].update(actions=["no-op"], before={"bucket": "acme-dev-2"})
+        self.assertEqual("risk", self.with_plans(dev=plan)["verdict"])
+
+
+class OneThatCreatesWhatShouldExistMayHaveAnotherState(Planning):
+
+    def test_so_it_ends_no_loss_and_no_risk(self):
+        for name, new, more in (('"${var.owner}-${var.stage}«¦-2»"', "acme-prod-2", ""), (LOWER, "", ""), (NAME, "", OLD_BUCKET)):
+            verdict = self.edit(name, more + block("terraform_data.b"))["verdict"]
+            plan = shown("prod", new, actions=["create"], prior_state={})
+            plan["resource_changes"].append({"address": "terraform_data.b", "change": {"actions": ["no-op"]}})
+            plan["configuration"]["root_module"]["resources"].append({"mode": "managed", "type": "terraform_data", "name": "b"})
+            self.assertEqual(verdict, self.with_plans(prod=plan)["verdict"])
+            self.assertIn("creates aws_s3_bucket.a, which should exist", self.report())
