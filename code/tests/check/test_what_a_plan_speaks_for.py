@@ -60,3 +60,15 @@ class OneThatCreatesWhatShouldExistMayHaveAnotherState(Planning):
             plan["configuration"]["root_module"]["resources"].append({"mode": "managed", "type": "terraform_data", "name": "b"})
             self.assertEqual(verdict, self.with_plans(prod=plan)["verdict"])
             self.assertIn("creates aws_s3_bucket.a, which should exist", self.report())
+
+
+class ItClearsOnlyTheFilesThatItReads(Planning):
+
+    def test_whatever_chooses_the_folder(self):
+        for choice in ("terraform.workspace", "lower(var.stage)", "trimspace(terraform.workspace)"):
+            name = f'one([for each in fileset({choice}, "*.txt") : file("${{{choice}}}/${{each}}")])'
+            self.edit("local.name", block("locals", f"name = {name}"), {"app/dev/a.txt": "acme-dev", "app/prod/a.txt": "«a¦b»"})
+            plans = {each: shown(each, bucket={"references": ["local.name"]}) for each in ("dev", "prod")}
+            self.assertEqual("risk", self.with_plans(dev=plans["dev"])["verdict"], choice)
+            plans["prod"]["resource_changes"][0]["change"].update(actions=["update"], after={"bucket": "b"})
+            self.assertEqual("pass", self.with_plans(**plans)["verdict"], choice)
