@@ -72,3 +72,35 @@ class ItClearsOnlyTheFilesThatItReads(Planning):
             self.assertEqual("risk", self.with_plans(dev=plans["dev"])["verdict"], choice)
             plans["prod"]["resource_changes"][0]["change"].update(actions=["update"], after={"bucket": "b"})
             self.assertEqual("pass", self.with_plans(**plans)["verdict"], choice)
+
+
+class ANewOutputIsAChangedOutput(Planning):
+
+    def with_reader(self, writer, name='«"acme-dev"¦try(data.terraform_remote_state.a.outputs.id, "acme-dev")»'):
+        state = block("data.terraform_remote_state.a", 'backend = "s3"', 'config = { bucket = "states", key = "names" }')
+        self.edit("local.name", state + block("locals", f"name = {name}"), {"names/main.tf": writer})
+        plan = shown(bucket={"references": ["local.name"]})
+        plan["configuration"]["root_module"]["resources"].append({
+            "mode": "data", "type": "terraform_remote_state", "name": "a",
+            "expressions": {"backend": {"constant_value": "s3"}, "config": {"constant_value": {"bucket": "states", "key": "names"}}}})
+        answer = self.with_plans(dev=plan)
+        self.assertIn("plan", [each["from"] for each in answer["evidence"]])
+        return answer["verdict"]
+
+    def test_as_the_plan_of_its_reader_still_has_the_fallback(self):
+        self.assertEqual("risk", self.with_reader(backend("names") + '«¦output "id" { value = "a" }»'))
+
+    def test_also_in_a_new_stack(self):
+        self.assertEqual("risk", self.with_reader("«¦" + backend("names") + 'output "id" { value = "a" }»'))
+
+    def test_an_old_one_is_in_the_plan(self):
+        self.assertEqual("pass", self.with_reader(backend("names") + 'output "id" { value = "a" }\n«¦output "b" { value = 1 }»'))
+
+    def test_a_mock_is_such_a_fallback(self):
+        source = block("terraform", 'source = "../m"')
+        mock = block('dependency "a"', 'config_path = "../names"', 'mock_outputs = { id = "acme" }')
+        self.checked("", **{
+            "main.tf": "", ".gitignore": "plans\n", "m/main.tf": VARIABLES + block("aws_s3_bucket.a", f"bucket = {NAME}"),
+            "names/terragrunt.hcl": "«¦inputs = {}»\n", "names/main.tf": '«¦output "id" { value = "a" }»\n',
+            "app/terragrunt.hcl": source + f'«¦{mock}»inputs = {{ stage = "dev", owner = «"acme"¦dependency.a.outputs.id» }}\n'})
+        self.assertEqual("risk", self.with_plans(**{".": shown()})["verdict"])
