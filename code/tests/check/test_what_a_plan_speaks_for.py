@@ -104,3 +104,30 @@ class ANewOutputIsAChangedOutput(Planning):
             "names/terragrunt.hcl": "«¦inputs = {}»\n", "names/main.tf": '«¦output "id" { value = "a" }»\n',
             "app/terragrunt.hcl": source + f'«¦{mock}»inputs = {{ stage = "dev", owner = «"acme"¦dependency.a.outputs.id» }}\n'})
         self.assertEqual("risk", self.with_plans(**{".": shown()})["verdict"])
+
+
+class AValueThatOnlyThePlanHasIsHidden(Planning):
+
+    def test_also_if_it_is_encoded_in_a_block_with_for_each(self):
+        for keys in ('["dev"]', "[var.stage]"):
+            for function, encode in (("base64encode", lambda text: base64.b64encode(text.encode()).decode()), ("upper", str.upper)):
+                self.edit(f'{function}("${{var.owner}}«1¦2»")\nfor_each = toset({keys})', files={})
+                plan = shown(new=encode("hunter2"), owner="hunter", bucket={"references": ["var.owner"]}, prior_state={})
+                plan["resource_changes"][0]["address"] += '["dev"]'
+                plan["resource_changes"][0]["change"]["before"]["bucket"] = encode("hunter1")
+                plan["configuration"]["root_module"]["resources"][0]["for_each_expression"] = {
+                    "references": ["var.stage"] if "var" in keys else []}
+                self.put(dev=plan)
+                for words in (["-since=HEAD"], ["-since=HEAD", "-json"], [], ["-json"]):
+                    told = self.run_main("review", "-plan=plans", "-all", *words).out
+                    self.assertIn("aws_s3_bucket.a[", told)
+                    self.assertNotIn(encode("hunter"), told)
+
+    def test_but_not_the_committed_text_around_it(self):
+        text = '"${var.owner}-${var.stage}«¦-2»"'
+        for name, more, bucket in ((text, "", ["var.owner", "var.stage"]), ("local.a", block("locals", f"a = {text}"), ["local.a"])):
+            self.edit(name, more)
+            self.put(**{each: shown(each, f"hunter22-{each}-2", "hunter22", {"references": bucket}) for each in ("dev", "prod")})
+            told = self.report("-format=markdown")
+            self.assertIn('"${...}-prod-2"', told)
+            self.assertNotRegex(told, "hunter22|sensitive")
