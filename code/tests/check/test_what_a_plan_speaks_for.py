@@ -131,3 +131,35 @@ class AValueThatOnlyThePlanHasIsHidden(Planning):
             told = self.report("-format=markdown")
             self.assertIn('"${...}-prod-2"', told)
             self.assertNotRegex(told, "hunter22|sensitive")
+
+
+class CiMayGiveAPlanItsOwnValues(Planning):
+
+    def source(self, build, files, stage="dev"):
+        self.edit(more=block('variable "build"'), files=files)
+        plan = shown(stage)
+        plan["variables"]["build"] = {"value": build}
+        plan["configuration"]["root_module"]["variables"]["build"] = {}
+        return self.with_plans(dev=plan)["evidence"][0]["from"]
+
+    def test_it_may_override_a_tfvars_file(self):
+        for written, build in (('"local"', "4f26ef0"), ("false", True), ("[1]", [2])):
+            self.assertEqual("plan", self.source(build, {"app/terraform.tfvars": f"build = {written}\n"}))
+
+    def test_but_no_value_that_the_change_edits(self):
+        self.assertEqual("forecast", self.source("c", {"app/terraform.tfvars": 'build = "«a¦b»"\n'}))
+
+    def test_nor_one_that_tells_environments_apart(self):
+        self.assertEqual("forecast", self.source("b", {"app/dev.tfvars": 'build = "a"\n', "app/prod.tfvars": 'build = "b"\n'}))
+
+    def test_nor_one_that_names_what_is_at_risk(self):
+        self.assertEqual("forecast", self.source("a", {"app/terraform.tfvars": 'stage = "prod"\n'}))
+
+    def test_a_tfvars_file_that_the_job_writes_is_no_edit(self):
+        for name, text in (("job.auto.tfvars", 'stage = "prod"'), ("terraform.tfvars.json", '{"stage": "prod"}'),
+                           ("ci.tfvars", 'stage = "prod"'), ("ignored.auto.tfvars", 'stage = "prod"')):
+            self.edit(files={".gitignore": f"plans\nignored.*\n# {name}\n"})
+            self.files({f"app/{name}": text})
+            answer = self.with_plans(dev=shown(), prod=shown("prod"))
+            self.assertEqual(("pass", {"plan"}), (answer["verdict"], {each["from"] for each in answer["evidence"]}), name)
+            self.git("clean -qfdx")
