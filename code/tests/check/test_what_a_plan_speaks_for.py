@@ -163,3 +163,14 @@ class CiMayGiveAPlanItsOwnValues(Planning):
             answer = self.with_plans(dev=shown(), prod=shown("prod"))
             self.assertEqual(("pass", {"plan"}), (answer["verdict"], {each["from"] for each in answer["evidence"]}), name)
             self.git("clean -qfdx")
+
+
+class ACommentOf119(Planning):
+
+    def test_holds_once_the_job_names_its_environment(self):
+        for files in ({}, ENVIRONMENTS):
+            self.edit(files=files)
+            self.put(dev=shown(new="b"))
+            words = "review", "-json", "-plan=../plans/app/dev/any.json"  # without -since, it is still printed so
+            self.paste(json.loads(run(self.path("app"), *words).out)["findings"][0])
+            self.assertEqual([], json.loads(run(self.path("app"), *words, "-since=HEAD", "-environment=dev").out)["findings"])
