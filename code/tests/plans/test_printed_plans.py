@@ -29,6 +29,11 @@ def read(text):
 
 class WhatItSays(unittest.TestCase):
 
+    def test_a_note_below_a_heading_is_no_heading(self):
+        for note in ("config will be reloaded to verify a check block", "config will be generated"):
+            plan = read(printed(f"data.x.y will be read during apply\n  # ({note})", "+ a = 1", sign=" <=") + total())
+            self.assertEqual((False, {"a": 1}), (plan.source.is_cut_off, plan.changes[0].after))
+
     def test_the_heading_gives_the_action_and_its_reason(self):
         for words, told in {
             "will be created": ("create", ""),
