@@ -206,6 +206,14 @@ class Typed(InStack):
         with mock.patch.dict(os.environ, TF_CLI_ARGS_plan="'"):
             self.assertIn("TF_CLI_ARGS_plan: No closing quotation.", self.refused("plan"))
 
+    def test_a_typo_is_refused_in_a_variable_that_only_minigraph_reads(self):
+        self.stack({"terraform_data": {"a": {}}})
+        for command in ("review", "order", "diff"):
+            with mock.patch.dict(os.environ, {f"TF_CLI_ARGS_{command}": "-failon=risk"}):
+                self.assertIn("no option -failon", self.refused(command))
+        with mock.patch.dict(os.environ, TF_CLI_ARGS_graph="-failon=risk", TF_CLI_ARGS="-input=false"):
+            self.done("graph")
+
     def test_spellings_of_the_real_tools(self) -> None:
         self.done("apply", "-input=False", "-lock=t", "-parallelism=+3", "-lock-timeout=0", "-target=resource.terraform_data.a")
         self.assertEqual(self.done("state", "list", "--", "resource.terraform_data.a"), "terraform_data.a\n")
