@@ -267,3 +267,23 @@ class ADeletedOutput(Following):
                                      "b/main.tf": use, "c/terragrunt.hcl": reader("kept"), "c/main.tf": use})["not_compared"]
         self.assertIn("gone of the stack is removed, but still read by b. kept may change too, in c.", part["reason"])
         self.assertNotIn("new value", part["fix"])
+
+
+class AMovedStackIsNamedOnlyWithItsOwnOrigin(Following):
+
+    def pairs(self, moves):
+        unit = block("remote_state", 'backend = "s3"', 'config = { bucket = "a", key = get_path_from_repo_root() }')
+        self.commit({f"{old}/{name}": text for old in moves for name, text in (("terragrunt.hcl", unit), ("main.tf", BUCKET))})
+        for old, new in moves.items():
+            Path(self.path(new)).mkdir(parents=True)
+            self.git(f"mv {old}/terragrunt.hcl {old}/main.tf {new}")
+        answer = self.reviewed({})[1]
+        self.assertEqual("risk", answer["verdict"])
+        return dict(re.findall(r"(live/\w+) seems to have moved to ([\w/-]+)", str(answer["not_compared"])))
+
+    def test_the_words_of_its_path_tell_equal_ones_apart(self):
+        moves = {"live/dev": "live/dev/shop", "live/prod": "envs/prod-eu", "live/qa": "a/qa/shop"}
+        self.assertEqual(moves, self.pairs(moves))
+
+    def test_a_guess_is_not_named(self):
+        self.assertEqual({}, self.pairs({"live/dev": "live/a", "live/prod": "live/b"}))
