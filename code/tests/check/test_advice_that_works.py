@@ -301,7 +301,8 @@ class AMoveIntoAModuleThatHasItsOwn(Following):
                 ("", BUCKET + own, "module.m.aws_s3_bucket.b"),
                 ("", BUCKET + own + moved("aws_s3_bucket.c", "aws_s3_bucket.b"), "module.m.aws_s3_bucket.c"),
                 ("count = 1", BUCKET + own, "module.m[0].aws_s3_bucket.b"),
-                ("", BUCKET.replace("{", "{\n count = 1") + moved("aws_s3_bucket.b", "aws_s3_bucket.a[0]"), "module.m.aws_s3_bucket.b")):
+                ("", BUCKET.replace("{", "{\n count = 1") + moved("aws_s3_bucket.b", "aws_s3_bucket.a[0]"),
+                 "module.m.aws_s3_bucket.b")):
             text = f"«{BUCKET}¦" + block('module "m"', 'source = "./m"', call) + "»"
             paste = self.checked(text, **{"m/main.tf": module})["findings"][0]["paste"][0]
             self.assertIn(f"= {target}\n", paste["text"])
@@ -310,5 +311,6 @@ class AMoveIntoAModuleThatHasItsOwn(Following):
     def test_the_engine_refuses_two_moves_to_one_address_of_an_instance_that_exists(self):
         module = block("terraform_data.a") + moved("terraform_data.b", "terraform_data.a")
         for line, call, status in (("", "module.m", 1), ("count = 1", "module.m[0]", 1), ("count = 1", "module.m[1]", 0)):
-            self.root(block('module "m"', 'source = "./m"', line) + moved("terraform_data.c", f"{call}.terraform_data.a"), m=module)
+            self.root(block('module "m"', 'source = "./m"', line) + moved("terraform_data.c", f"{call}.terraform_data.a"),
+                      m=module)
             self.assertEqual(status, self.run_main("plan").status, call)

@@ -82,7 +82,8 @@ class ANewOutputIsAChangedOutput(Planning):
         plan = shown(bucket={"references": ["local.name"]})
         plan["configuration"]["root_module"]["resources"].append({
             "mode": "data", "type": "terraform_remote_state", "name": "a",
-            "expressions": {"backend": {"constant_value": "s3"}, "config": {"constant_value": {"bucket": "states", "key": "names"}}}})
+            "expressions": {"backend": {"constant_value": "s3"},
+                            "config": {"constant_value": {"bucket": "states", "key": "names"}}}})
         answer = self.with_plans(dev=plan)
         self.assertIn("plan", [each["from"] for each in answer["evidence"]])
         return answer["verdict"]
@@ -110,7 +111,8 @@ class AValueThatOnlyThePlanHasIsHidden(Planning):
 
     def test_also_if_it_is_encoded_in_a_block_with_for_each(self):
         for keys in ('["dev"]', "[var.stage]"):
-            for function, encode in (("base64encode", lambda text: base64.b64encode(text.encode()).decode()), ("upper", str.upper)):
+            for function, encode in (("base64encode", lambda text: base64.b64encode(text.encode()).decode()),
+                                     ("upper", str.upper)):
                 self.edit(f'{function}("${{var.owner}}«1¦2»")\nfor_each = toset({keys})', files={})
                 plan = shown(new=encode("hunter2"), owner="hunter", bucket={"references": ["var.owner"]}, prior_state={})
                 plan["resource_changes"][0]["address"] += '["dev"]'
@@ -125,7 +127,8 @@ class AValueThatOnlyThePlanHasIsHidden(Planning):
 
     def test_but_not_the_committed_text_around_it(self):
         text = '"${var.owner}-${var.stage}«¦-2»"'
-        for name, more, bucket in ((text, "", ["var.owner", "var.stage"]), ("local.a", block("locals", f"a = {text}"), ["local.a"])):
+        for name, more, bucket in ((text, "", ["var.owner", "var.stage"]),
+                                   ("local.a", block("locals", f"a = {text}"), ["local.a"])):
             self.edit(name, more)
             self.put(**{each: shown(each, f"hunter22-{each}-2", "hunter22", {"references": bucket}) for each in ("dev", "prod")})
             told = self.report("-format=markdown")

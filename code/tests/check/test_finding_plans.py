@@ -1,0 +1,75 @@
+"""Each file that is meant as a plan is read, and goes to the run that it singles out."""
+from __future__ import annotations
+
+import gzip
+import json
+import lzma
+import os
+import zipfile
+from unittest import mock
+
+from check.test_plans_as_evidence import Planning, shown
+from support import main, unwrapped
+
+LOSS = json.dumps(shown("prod", "b")).encode()
+
+
+class NothingThatIsMeantAsAPlanIsPassedOver(Planning):
+
+    def setUp(self):
+        super().setUp()
+        self.edit('"${var.owner}-${var.stage}"')
+
+    def beside_dev(self, files):
+        self.put(dev=shown())
+        self.files({f"plans/{name}": text for name, text in files.items()})
+        return self.run_main("review", "-since=HEAD", "-plan=plans")
+
+    def test_a_shell_pattern_may_name_several(self):
+        self.put(dev=shown(), prod=shown("prod", "b"))
+        self.assertEqual(2, self.reviewed({}, "-plan", "plans/app/dev/any.json", "plans/app/prod/any.json")[0])
+
+    def test_a_compressed_one_is_read(self):
+        self.assertEqual(2, self.beside_dev({"app/prod/a.gz": gzip.compress(LOSS)}).status)
+
+    def test_so_is_a_text_that_has_no_better_form_beside_it(self):
+        text = '  # aws_s3_bucket.a must be replaced\n-/+ resource "a" "b" {\n}\nPlan: 1 to add, 0 to change, 1 to destroy.'
+        self.assertEqual(2, self.beside_dev({"app/prod/plan.txt": text}).status)
+
+    def test_one_that_cannot_be_read_is_an_error(self):
+        for name, text in (("plan.out", ""), ("prod.plan", ""), ("any.json", ""), ("tfplan.xz", lzma.compress(LOSS)),
+                           ("plan.json", "Error: no credentials")):
+            ran = self.beside_dev({f"app/prod/{name}": text})
+            self.assertEqual((1, True), (ran.status, f"prod/{name}" in ran.err), name)
+
+    def test_so_is_a_link_to_nothing(self):
+        for name in ("plans/app/prod", "plans/app/tfplan"):
+            self.put(dev=shown())
+            os.symlink("nowhere", self.path(name))
+            self.assertIn(name, self.refused("review", "-plan=plans"))
+
+    def test_and_an_archive_of_several(self):
+        with zipfile.ZipFile(self.path("all.zip"), "w") as archive:
+            for name in ("dev.tfplan", "prod.tfplan"):
+                archive.writestr(name, gzip.compress(LOSS))
+        self.assertIn("several", self.refused("review", "-plan=all.zip"))
+
+    def test_what_only_lies_beside_plans_is_none(self):
+        files = {"app/dev/._tfplan": b"\0\5\26\7", "app/dev/plan.err": "", "plan.md": "Plan: 1 to add", "a.zip": b"PK\3\4",
+                 "prices/plan.json": {"tier": 1}, "plan.txt": "No changes. Plan: 1 to add"}
+        self.assertEqual(0, self.beside_dev(files).status)
+
+    def test_folders_that_link_to_each_other_are_searched_once(self):
+        self.beside_dev({f"{number}/log": "a" for number in range(12)})
+        for one in range(12):
+            for other in range(12):
+                os.symlink(f"../{other}", self.path(f"plans/{one}/{other}"))
+        self.done("review", "-plan=plans")
+
+    def test_a_plan_has_a_limit_of_size(self):
+        with mock.patch.object(main, "MAX_PLAN_FILE", 100):
+            self.assertRegex(unwrapped(self.beside_dev({}).err), "any.json is larger than the limit")
+
+    def test_a_text_needs_the_directory_of_its_stack(self):
+        self.files({"plan.txt": "No changes. Your infrastructure matches the configuration."})
+        self.assertIn("-chdir", self.refused("review", "-plan=plan.txt", "-environment=dev"))
