@@ -662,6 +662,24 @@ def bench_stacks(options: argparse.Namespace) -> list[str]:
     return missed + (["review -since takes over 1.5 times order -since"] if review > 1.5 * order else [])
 
 
+def bench_lookups(options: argparse.Namespace) -> list[str]:
+    """Print what the order of 200 and of 2,000 stacks takes, which look each other up by names and tags."""
+    took = {}
+    for size in (200, 2000):
+        with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+            for i in range(size):
+                Path(name, f"s{i}").mkdir()
+                Path(name, f"s{i}", "main.tf").write_text(
+                    f'variable "stage" {{}}\nresource "aws_ssm_parameter" "own" {{ name = "/shop/{i}" }}\n'
+                    f'resource "aws_vpc" "own" {{ tags = {{ Name = "network-{i}-${{var.stage}}" }} }}\n'
+                    f'data "aws_ssm_parameter" "up" {{ name = "/shop/{i // 2}" }}\n'
+                    f'data "aws_vpc" "up" {{ tags = {{ Name = "network-{i // 3}-${{var.stage}}" }} }}\n')
+            took[size] = fastest(minigraph_command(Path(name), "order"), Path(name), options.runs)
+    print("\nStacks with lookups, processor time of order")
+    print_table(("stacks", "seconds"), [(f"{size:,}", f"{seconds:.2f}") for size, seconds in took.items()])
+    return ["ten times the stacks with lookups take over 12 times as long"] if took[2000] > 12 * took[200] else []
+
+
 def commit_all(directory: Path) -> None:
     """Commit all files of a directory, in a new repository if it has none."""
     for words in ("init -q", "add .",
@@ -1076,7 +1094,8 @@ def bench_plans(options: argparse.Namespace) -> list[str]:
 
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
-    "joins": bench_joins, "stacks": bench_stacks, "forecast": bench_forecast, "edits": bench_edits,
+    "joins": bench_joins, "stacks": bench_stacks,
+    "lookups": bench_lookups, "forecast": bench_forecast, "edits": bench_edits,
     "repositories": bench_repositories, "layout": bench_layout, "page": bench_page, "startup": bench_startup,
     "modules": bench_modules, "work": bench_work, "values": bench_values, "platform": bench_platform,
     "units": bench_units, "plans": bench_plans}

@@ -34,6 +34,9 @@ class Many(Stacks):
         return " ".join(sorted(getattr(main.stacks_below(self.directory), "deps", {})))
 
 
+FOLLOWED = "This follows remote states, lookups and backends, but no value passed by hand.\n"
+
+
 class Fixture(Stacks):
 
     def setUp(self) -> None:
@@ -47,7 +50,7 @@ wave 2: cluster
 wave 3: live/database, live/queue
 wave 4: live/shop
 critical path (4 steps): network -> cluster -> live/database -> live/shop
-""", self.done("order"))
+""" + FOLLOWED, self.done("order"))
 
     def test_a_path_between_two_names_each_argument_with_file_and_line(self) -> None:
         self.assertEqual(self.done("why", "shop", "network").split(), """
@@ -62,8 +65,8 @@ critical path (4 steps): network -> cluster -> live/database -> live/shop
         self.assertTrue(self.done("order", "live/").startswith("live/ has 3 stacks, in waves 3 to 4 of 4.\n"))
         self.assertIn("Yes, directly:\nlive/database\n", self.done("why", "live", "cluster"))
 
-    def test_two_that_nothing_connects_may_still_look_each_other_up(self) -> None:
-        self.assertIn("apply that one last", self.run_main("why", "dns", "network").out)
+    def test_two_that_nothing_connects_may_still_share_a_value_by_hand(self) -> None:
+        self.assertIn("passed by hand", self.run_main("why", "dns", "network").out)
 
     def test_the_exit_status_of_why_is_the_answer(self) -> None:
         self.assertEqual([0, 1, 1, 2], [self.run_main("why", *names.split()).status for names in (
@@ -221,14 +224,14 @@ class Loops(Many):
         self.files({"a/a.tf": keeps("a", reads('"b"')), "b/a.tf": keeps("b", reads('"a"')),
                     "c/a.tf": keeps("c"), "d/a.tf": keeps("d", reads('"c"'))})
         ran = self.run_main("order")
-        self.assertEqual((1, "wave 1: a <-> b, c\nwave 2: d\ncritical path (2 steps): c -> d\n"), (ran.status, ran.out))
+        self.assertEqual((1, "wave 1: a <-> b, c\nwave 2: d\ncritical path (2 steps): c -> d\n" + FOLLOWED), (ran.status, ran.out))
 
 
 class WhatIsAStack(Many):
 
     def test_data_that_they_share_does_not_make_the_directory_above_one(self) -> None:
         self.files({"shared.tf": reads('"v"'), "vpc/a.tf": keeps("v"), "app/a.tf": keeps("a", reads('"v"'))})
-        self.assertEqual("wave 1: vpc\nwave 2: app\ncritical path (2 steps): vpc -> app\n", self.done("order"))
+        self.assertEqual("wave 1: vpc\nwave 2: app\ncritical path (2 steps): vpc -> app\n" + FOLLOWED, self.done("order"))
 
     def test_a_module_that_another_calls_is_none_unless_it_has_a_backend(self) -> None:
         self.files({"app/a.tf": 'module "a" {\n  source = "../part"\n}\nmodule "b" {\n  source = "../vpc"\n}\n',
