@@ -150,6 +150,7 @@ class EveryAnswerHasTheEdge(Monorepo):
         self.assertIn("Likely, as app looks up", self.run_main("why", "-destroy", "base", "app").out)
 
     def test_each_picture_marks_it_as_likely(self):
-        for form, mark in (("dot", "dotted"), ("mermaid", "-. likely"), ("svg", '<path class="likely'), ("json", '"likely": true')):
+        for form, mark in (("dot", "dotted"), ("mermaid", "-. likely"), ("svg", '<path class="likely'),
+                           ("json", '"likely": true')):
             for words in ([], ["-type=plan-destroy"]):
                 self.assertIn(mark.replace(" ", ""), self.done("graph", f"-format={form}", *words).replace(" ", ""))
