@@ -96,9 +96,9 @@ class FromTheFiles(Guesses):
                       self.guessed(root + DOOR.replace("}", "  o = module.m.o\n}"), "module.m.x_app.a", m=inner))
 
     @with_evidence
-    def test_in_a_destroy_the_line_goes_to_the_other_block(self):
+    def test_in_a_destroy_no_line_is_offered_as_either_may_need_the_other(self):
         self.says(self.guessed(NET + DOOR, "x_app.a", "-destroy"),
-                  "x_door.b: Both use x_net.shop. -> depends_on = [x_app.a] in x_door.b")
+                  "x_door.b: Both use x_net.shop. ->")
 
     @with_evidence
     def test_people_read_them_last_and_as_guesses(self):
