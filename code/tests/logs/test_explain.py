@@ -302,7 +302,7 @@ class AFixForTheCaller(Explaining):
         return failure["findings"][0]["fix"]
 
     def test_it_is_not_left_to_the_author_of_the_module(self):
-        self.assertTrue(self.fixes("").endswith("add depends_on = [aws_iam_role.r] to module.m."))
+        self.assertEqual("depends_on = [aws_iam_role.r] in module.m", self.fixes(""))
 
     def test_it_is_no_depends_on_for_a_module_with_a_provider_block(self):
         self.assertTrue(self.fixes(block('provider "aws"', 'region = "a"')).endswith("with -target=aws_iam_role.r."))
