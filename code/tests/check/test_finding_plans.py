@@ -5,6 +5,8 @@ import gzip
 import json
 import lzma
 import os
+import random
+import shutil
 import zipfile
 from unittest import mock
 
@@ -73,3 +75,54 @@ class NothingThatIsMeantAsAPlanIsPassedOver(Planning):
     def test_a_text_needs_the_directory_of_its_stack(self):
         self.files({"plan.txt": "No changes. Your infrastructure matches the configuration."})
         self.assertIn("-chdir", self.refused("review", "-plan=plan.txt", "-environment=dev"))
+
+
+class APlanIsTakenWhereItLies(Planning):
+
+    def settled(self, files, *words):
+        """Return the file of each settled environment."""
+        self.files(files)
+        answer = self.reviewed({}, "-plan=.", *words)[1]
+        self.git("clean -qfdx")
+        return {each["environment"]: os.path.relpath(each["plan"], self.directory)
+                for each in answer["evidence"] if each["from"] == "plan"}
+
+    def test_side_by_side_in_artifacts_or_in_a_cache(self):
+        self.edit()
+        for form in ("app/{}.tfplan", "plan-{}/tfplan", "app/plans/{}.json", "app/build/{}.json", "app/plan-{}/a.json",
+                     "out/app/{}/a.json", "app/.terragrunt-cache/a/b/{}.tfplan"):
+            files = {name: form.format(name) for name in ("dev", "prod")}
+            self.assertEqual(files, self.settled({file: shown(name) for name, file in files.items()}))
+
+    def test_its_name_is_its_environment_if_no_file_knows_one(self):
+        self.edit(files={})
+        files = {"app/dev.tfplan": shown(), "app/prod.tfplan": shown("prod")}
+        self.assertEqual(["dev", "prod"], [*self.settled(files)])
+        self.files(files)
+        self.assertRegex(unwrapped(self.done("review", "-plan=.")), r"app \(dev\).*app \(prod\)")
+
+    def test_an_option_chooses_among_them(self):
+        self.edit()
+        self.assertEqual(["prod"], [*self.settled({"app/dev.tfplan": shown(), "app/prod.tfplan": shown("prod")},
+                                                  "-environment=prod")])
+
+    def test_each_that_fits_several_runs_is_named_and_its_loss_counts(self):
+        self.edit(files={f"app/{name}.tfvars": 'stage = "dev"' for name in ("dev", "prod")})
+        self.files({"plans/one.json": shown(), "plans/two.json": shown(new="b")})
+        self.assertRegex(self.report(), r"loses data.*one\.json.*two\.json fits no single")
+
+    def test_it_never_settles_a_run_that_neither_its_content_nor_its_path_singles_out(self):
+        draw = random.Random(173)
+        for _ in range(8):
+            stages = {name: draw.choice("aab") for name in ["dev", *draw.sample(["prod", "prod-eu", "pre-prod", "qa"], 2)]}
+            shutil.rmtree(self.path("app"), ignore_errors=True)
+            self.edit(files={f"app/{name}.tfvars": f'stage = "{stage}"' for name, stage in stages.items()})
+            for _ in range(5):
+                origins = {}
+                for number, name in enumerate(draw.sample(sorted(stages), draw.randint(1, 3))):
+                    label = draw.choice([name, name, f"job{number}", f"dev-qa-prod-preprod-{number}"])
+                    origins[draw.choice(["app/{}.tfplan", "plan-{}/tfplan", "out/{}.json"]).format(label)] = name, label
+                singled_out = {name: file for file, (name, label) in origins.items()
+                               if label == name or [*stages.values()].count(stages[name]) == 1}
+                self.assertEqual(singled_out, self.settled({file: shown(stages[name]) for file, (name, _) in origins.items()}),
+                                 stages)

@@ -117,13 +117,14 @@ class APlanSettlesItsOwnRun(Planning):
         answer = self.reviewed({}, "-plan=plans/app/dev/any.json")[1]
         self.assertEqual(["dev.tfvars"], [each["environment"] for each in answer["stakes"]])
 
-    def test_one_that_fits_two_stacks_settles_neither(self):
+    def test_one_that_fits_two_stacks_settles_neither_unless_its_path_names_one(self):
         twin = ROOT_MODULE.replace("s3", "gcs") + VARIABLES + block("aws_s3_bucket.a", f"bucket = {LOWER}")
         self.edit(files={"twin/main.tf": twin})
-        self.put(dev=shown())
-        answer = self.reviewed({}, "-plan=plans/app/dev/any.json")[1]
+        answer = self.reviewed({"plans/twin.json": shown()}, "-plan=plans/twin.json")[1]
+        self.assertEqual({"app"}, {each["stack"] for each in answer["stakes"]})
+        answer = self.reviewed({"plans/any.json": shown()}, "-plan=plans/any.json")[1]
         self.assertEqual({"app", "twin"}, {each["stack"] for each in answer["stakes"]})
-        told = self.run_main("review", "-since=HEAD", "-plan=plans/app/dev/any.json")
+        told = self.run_main("review", "-since=HEAD", "-plan=plans/any.json")
         self.assertIn("Name them with -chdir and -environment", unwrapped(told.out), told)
 
     def test_it_has_what_a_missing_module_does_unless_it_is_of_another_version_or_input(self):
@@ -465,7 +466,7 @@ class ADirectoryOfPlans(Planning):
     def test_each_mistake_names_its_path_and_shows_the_layout(self):
         self.edit()
         saved = (FIXTURES / "release" / "new-domain.tfplan").read_bytes()
-        for files in ({"plans/log": ""}, {"plans/apps/dev/a": shown()}, {"plans/app/a": saved[:900]},
+        for files in ({"plans/log": ""}, {"plans/apps/dev/a": saved}, {"plans/app/a": saved[:900]},
                       {"plans/app/a": json.dumps(shown())[:200]}, {"plans/app/a": {"encrypted_data": "x"}},
                       {"plans/app/dev/a": shown(), "plans/app/dev/b": shown(owner="b")},
                       {"plans/app/a": shown(), "plans/app/dev/b": shown(owner="b")}):
