@@ -177,3 +177,33 @@ class ACommentOf119(Planning):
             words = "review", "-json", "-plan=../plans/app/dev/any.json"  # without -since, it is still printed so
             self.paste(json.loads(run(self.path("app"), *words).out)["findings"][0])
             self.assertEqual([], json.loads(run(self.path("app"), *words, "-since=HEAD", "-environment=dev").out)["findings"])
+
+
+class ItsRowShowsThePlan(Planning):
+
+    def test_what_only_other_values_lose_has_a_row_of_its_own(self):
+        self.edit('"${var.owner}-${var.stage == "prod" ? "«prod¦b»" : "dev"}"', files={})
+        self.put(dev=shown())
+        self.assertRegex(self.report(), r"risk forecast app \(others\).* pass plan app \(dev\): 0 to add, 0 to change, 0 to destroy")
+
+    def test_a_guessed_environment_is_in_no_total(self):
+        stack = ROOT_MODULE + block('variable "stage"', 'default = "qa"') + block('variable "owner"')
+        stack += block("aws_s3_bucket.a", f"bucket = {NAME}", "force_destroy = «false¦true»")
+        self.edit(files={**ENVIRONMENTS, "app/main.tf": stack})
+        plans = {name: shown(name, actions=["update"]) for name in ("dev", "prod")}
+        for plan in plans.values():
+            plan["configuration"]["root_module"]["variables"]["stage"] = {"default": "qa"}
+            plan["configuration"]["root_module"]["resources"][0]["expressions"]["force_destroy"] = {"constant_value": True}
+        self.put(**plans)
+        self.assertIn("passes. 0 to add, 2 to change, 0 to destroy", self.report())
+
+    def test_moves_imports_and_forgotten_resources_are_counted_and_listed(self):
+        self.edit(files={})
+        plan = shown()
+        plan["resource_changes"] += [{"address": "x_y.a", "previous_address": "x_y.old", "change": {"actions": ["no-op"]}},
+                                     {"address": "x_y.b", "change": {"actions": ["no-op"], "importing": {"id": "1"}}},
+                                     {"address": "x_y.c", "change": {"actions": ["forget"]}}]
+        self.put(dev=plan)
+        for words in ([], ["-since=HEAD"], ["-since=HEAD", "-format=markdown"]):
+            told = " ".join(self.done("review", "-plan=plans", *words).replace("`", "").split())
+            self.assertRegex(told, "1 to forget, 1 to import, 1 to move.*forget x_y.c.*import x_y.b.*move x_y.old to x_y.a")

@@ -224,7 +224,8 @@ class Loops(Many):
         self.files({"a/a.tf": keeps("a", reads('"b"')), "b/a.tf": keeps("b", reads('"a"')),
                     "c/a.tf": keeps("c"), "d/a.tf": keeps("d", reads('"c"'))})
         ran = self.run_main("order")
-        self.assertEqual((1, "wave 1: a <-> b, c\nwave 2: d\ncritical path (2 steps): c -> d\n" + FOLLOWED), (ran.status, ran.out))
+        self.assertEqual((1, "wave 1: a <-> b, c\nwave 2: d\ncritical path (2 steps): c -> d\n" + FOLLOWED),
+                         (ran.status, ran.out))
 
 
 class WhatIsAStack(Many):
