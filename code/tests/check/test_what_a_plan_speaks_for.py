@@ -207,3 +207,14 @@ class ItsRowShowsThePlan(Planning):
         for words in ([], ["-since=HEAD"], ["-since=HEAD", "-format=markdown"]):
             told = " ".join(self.done("review", "-plan=plans", *words).replace("`", "").split())
             self.assertRegex(told, "1 to forget, 1 to import, 1 to move.*forget x_y.c.*import x_y.b.*move x_y.old to x_y.a")
+
+
+class AnEditIsMetWhereAPlannedRunTakesItsBranch(Planning):
+
+    def test_and_a_loss_in_another_branch_stays_a_risk(self):
+        for form in ('var.stage == "dev" ? TAKEN : OTHER', '!(var.stage != "qa" && var.owner != "") ? OTHER : TAKEN',
+                     "{ dev = TAKEN, qa = OTHER }[var.stage]"):
+            for other, verdict in (('"a"', "pass"), ('"«a¦b»"', "risk"), ("«var.owner¦lower(var.owner)»", "risk")):
+                choice = form.replace("TAKEN", "«var.owner¦lower(var.owner)»").replace("OTHER", other)
+                self.edit(f'"${{{choice}}}-${{var.stage}}"', files={"app/dev.tfvars": 'stage = "dev"'})
+                self.assertEqual(verdict, self.with_plans(dev=shown())["verdict"], choice)
