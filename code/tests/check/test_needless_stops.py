@@ -1,5 +1,5 @@
 """The check: everyday edits pass, while their dangerous twins are still stopped."""
-from native import block
+from native import Edited, block
 from check.test_effects_of_edits import Effects, bucket
 
 
@@ -29,3 +29,12 @@ class AScript(Effects):
         for start, verdict in (("", "pass"), (". ../tools/a.sh\n", "risk")):
             files = {"tools/a.sh": "PREFIX=«a¦b»\nterraform apply\n", "app/.envrc": start + "TF_VAR_prefix=$PREFIX"}
             self.assertEqual(verdict, self.verdict(block('variable "prefix"') + bucket("var.prefix"), files), files)
+
+
+class AnElastiCacheVersion(Edited):
+
+    def test_rises_in_place_but_may_not_fall(self):
+        for kind in ("cluster", "replication_group"):
+            for edit, action in (("7.0¦7.1", "update"), ("1.6.6¦1.6.12", "update"), ("6.x¦7.0", "update"),
+                                 ("7.1¦7.0", "replace?"), ("6.x¦6.0", "replace?")):
+                self.assertEqual(f"{action} a", self.forecast(block(f"aws_elasticache_{kind}.a", f'engine_version = "«{edit}»"')))
