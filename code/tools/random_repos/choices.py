@@ -15,6 +15,7 @@ from topics import Topic
 T = TypeVar("T")
 WORDS = ("a", "b", "c")  # They are few, so that a changed way often leads to the same value.
 FOCUS = "focus"
+NEW_OUTPUT = "prefix"  # No old revision has this word, which would warn the check.
 
 # These are the kinds of choice that a commit may change, and how often it does.
 EDITS = {FOCUS: 26, "value": 5, "way": 3, "place": 2, "slip": 2, "harmless": 1}

@@ -6,7 +6,7 @@ import os
 from choices import FOCUS, Draw, Run, block
 from modules import Module, Modules
 from units import Unit, write_root
-from workflows import with_workflow
+from workflows import with_count_from_ci, with_workflow
 
 LOCK = '# This file is maintained automatically by "@ init".\n'
 # Init drops this entry, since nothing uses the provider. So its version need not be installed.
@@ -41,6 +41,8 @@ class Revision(Modules):
         self.add_locks()
         if self.topic.name == "pipeline-variables":
             self.runs = with_workflow(self, self.stacks[-1].directory, self.runs)
+        if self.topic.name == "pinned-count":
+            self.runs = with_count_from_ci(self, self.stacks[-1].directory, self.runs)
         if self.style == "terragrunt":
             write_root(self, self.root_inputs)
         if self.style == "settings":
@@ -63,7 +65,7 @@ class Revision(Modules):
                 self.check_variables["STAGE"] = "prod"
                 return ["prod"]
             return ["dev", "prod"]
-        if self.topic.name == "computed-dependency":  # It has four units for each environment.
+        if self.topic.name in ("computed-dependency", "mocked-output"):  # Each unit takes long.
             return ["prod"]
         more = [] if self.style == "workspaces" else [["dev", "prod", "test"]]
         return self.pick("slip", "environments", ["dev", "prod"], ["prod"], *more)

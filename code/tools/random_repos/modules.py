@@ -4,7 +4,7 @@ from __future__ import annotations
 import os
 from dataclasses import dataclass, field
 
-from choices import FOCUS, Choices, Draw, block
+from choices import FOCUS, NEW_OUTPUT, Choices, Draw, block
 from topics import FREE, WITH_FILES
 
 # The next two tables have an @ where an expression, a word or a folder goes.
@@ -151,6 +151,7 @@ class Modules(Choices):
             "grid": self.cell_by_region,
             "shared table": self.shared_table,
             "state": self.from_state,
+            "new output": self.from_new_output,
         }[way](at, name)
 
     def literal(self, at: Module, name: str) -> str:
@@ -336,11 +337,22 @@ class Modules(Choices):
             f'data "terraform_remote_state" "{name}"',
             'backend = "local"',
             f'config = {{ path = "{path}" }}'))
-        if name == FOCUS:
+        if name in (FOCUS, NEW_OUTPUT):
             output = self.export(other, name)
         else:
             output = self.pick("way", f"{name} output", "value", "value", "id")
         return f"data.terraform_remote_state.{name}.outputs.{output}"
+
+    def from_new_output(self, at: Module, name: str) -> str:
+        """Let a commit add an output to another stack, and read it with a fallback."""
+        fallback = '"old"'
+        if not self.slips(f"{name} output is new"):
+            return fallback
+        outputs, _, output = self.from_state(at, NEW_OUTPUT).rpartition(".")
+        return self.pick(
+            "fixed", f"{name} fallback",
+            f"try({outputs}.{output}, {fallback})",
+            f'lookup({outputs}, "{output}", {fallback})')
 
     # --- The next methods write blocks and modules. ---
 

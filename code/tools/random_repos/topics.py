@@ -78,4 +78,12 @@ UNKNOWNS = (
 
 PIPELINE = Topic("pipeline-variables", "literal", PLAIN + OWN_FILES)  # A workflow overrides defaults.
 
-ROUND = (*RUNS, *UNKNOWNS, *[FREE] * FREE_DRAWS, PIPELINE)  # consecutive seeds go through these in turn
+# In these, a loss hides behind a count or behind a fresh plan.
+HIDDEN_LOSSES = (
+    Topic("pinned-count", "literal", PLAIN + OWN_FILES, stacks=(1,)),
+    Topic("tried-output", "new output", PLAIN + OWN_FILES, ("written", ""), (2,)),
+    Topic("mocked-output", "setting", UNITS, stacks=(2,), aim="output"),
+)
+
+# Consecutive seeds go through these in turn.
+ROUND = (*RUNS, *UNKNOWNS, *[FREE] * FREE_DRAWS, PIPELINE, *HIDDEN_LOSSES)

@@ -4,7 +4,7 @@ from __future__ import annotations
 import os
 import re
 
-from choices import FOCUS, Run, assignments, block
+from choices import FOCUS, NEW_OUTPUT, Run, assignments, block
 from modules import Module, Modules
 
 STAGE = 'get_env("STAGE", "dev")'
@@ -139,6 +139,7 @@ class Unit:
             "bare-include": self.own,
             "read-dependency": self.from_read_dependency,
             "computed-dependency": self.from_computed_dependency,
+            "mocked-output": self.from_new_output,
             "run-cmd": self.from_command,
             "stage-picks-file": self.from_file_of_stage,
             "stage-picks-row": self.from_row_of_stage,
@@ -205,6 +206,23 @@ class Unit:
         path = f'config_path = "../zone-${{{self.from_env_file(name, value)}}}"'
         self.parts["zone"] = block('dependency "zone"', path)
         return "dependency.zone.outputs.value"
+
+    def from_new_output(self, name: str, value: str) -> str:
+        """Let a commit add an output to another unit, and read it with a fallback."""
+        repository = self.repository
+        if not repository.slips(f"{name} output is new"):
+            return value
+        output = repository.export(repository.stacks[0], NEW_OUTPUT)
+        head, path = f'dependency "{name}"', 'config_path = "../net"'
+        use = f"dependency.{name}.outputs.{output}"
+        if repository.pick("fixed", f"{name} is tried", False, False, True):
+            self.parts[name] = block(head, path)
+            return f"try({use}, {value})"
+        self.parts[name] = block(
+            head, path,
+            f"mock_outputs = {{ {output} = {value} }}",
+            'mock_outputs_merge_strategy_with_state = "shallow"')
+        return use
 
     def from_command(self, name: str, value: str) -> str:
         self.repository.outside.add("run_cmd")

@@ -1,9 +1,10 @@
-"""Draws a workflow that overrides a default, so that a commit can add, rename or retire that variable."""
+"""Draws the variables that CI sets, so that a commit can add, rename or retire them."""
 from __future__ import annotations
 
 from choices import FOCUS, Choices, Run, block
 
 USES = ("@", '@ != "dev"', '@ == "prod"', "false", '"dev"', 'length(@) > 3', '@ == "dev" ? "dev" : "other"')
+COUNTS = ("var.copies", "var.is_large ? var.copies : 1", "max(var.copies, 1)")
 
 
 def with_workflow(draw: Choices, directory: str, runs: list[Run]) -> list[Run]:
@@ -27,3 +28,21 @@ def with_workflow(draw: Choices, directory: str, runs: list[Run]) -> list[Run]:
     draw.files[".github/workflows/deploy.yml"] = "jobs:\n  deploy:\n    steps:\n" + "".join(f"      {line}\n" for line in step)
     draw.outside.add("the values of the workflow")
     return [run._replace(pipeline_words=words) if run.directory == directory else run for run in runs]
+
+
+def with_count_from_ci(draw: Choices, directory: str, runs: list[Run]) -> list[Run]:
+    """Add a count that no file has, until a commit pins it. Return the runs with its value."""
+    unknown = draw.pick("fixed", "unknown count", *COUNTS)
+    count = "count = " + draw.pick("slip", f"{FOCUS} count is pinned", unknown, "1", "1", "2")
+    head = 'resource "terraform_data" "copy"'
+    counted = block(head, count)
+    if draw.pick("fixed", "a module is counted", False, True):
+        draw.files["modules/copy/main.tf"] = block(head)
+        counted = block('module "copy"', count, 'source = "../../modules/copy"')
+    draw.files[f"{directory}/copies.tf"] = (
+        block('variable "copies"', "type = number")
+        + block('variable "is_large"', "default = true")
+        + counted)
+    draw.outside.add("a count from CI")
+    words = (f"TF_VAR_copies={draw.pick('fixed', 'copies', 1, 2, 3, 3)}",)
+    return [run._replace(pipeline_words=words) for run in runs]
