@@ -115,6 +115,7 @@ class Pipeline:
         self.revision = revision
         self.tag = tag
         self.started: dict[Path, subprocess.CompletedProcess[str]] = {}  # how init ended
+        self.backends: dict[Path, tuple[str, ...]] = {}  # what init was given
         self.stages: dict[Path, str] = {}  # for which stage a unit has its cache
 
     def check_out(self) -> None:
@@ -143,13 +144,15 @@ class Pipeline:
 
     def call_stack(self, run: Run, *words: str) -> subprocess.CompletedProcess[str]:
         place = self.top / run.directory
-        if place not in self.started:
+        if place not in self.started or self.backends[place] != run.backend_config:
+            self.backends[place] = run.backend_config
             settings = [f"-backend-config={each}" for each in run.backend_config]
             self.started[place] = call(place, self.revision.tool, *INIT, *settings)
         if self.started[place].returncode:
             return self.started[place]
         files = [f"-var-file={self.top / each}" for each in run.var_files]
-        workspace = "-".join(filter(None, (run.environment, run.region))) or "default"
+        name = "-".join(filter(None, (run.environment, run.region)))
+        workspace = run.workspace or name or "default"
         options = [each for each in run.pipeline_words if each.startswith("-")]
         variables = dict(each.split("=") for each in run.pipeline_words if each not in options)
         return call(place, self.revision.tool, *words, *files, *options, TF_WORKSPACE=workspace, **variables)
@@ -160,12 +163,13 @@ class Pipeline:
 
 
 def apply_both(top: Path, old: Revision, new: Revision,
-               between: Callable[[Pipeline, Pipeline], None] | None = None) -> tuple[str, list[Outcome]]:
+               between: Callable[[Pipeline, Pipeline], None] | None = None,
+               afterwards: Callable[[Pipeline], None] | None = None) -> tuple[str, list[Outcome]]:
     """Return the error of the old revision, or else what the new one does after it.
 
     The tools work in a clone, which goes with the states afterwards. So the check never sees
     more than it would in a fresh checkout. `between` finds the old revision applied and the new
-    one checked out, and has to leave them so.
+    one checked out, and has to leave them so. `afterwards` finds the new one applied.
     """
     clone = top.with_name("applied")
     git(top, "clone", "-q", ".", str(clone))
@@ -178,6 +182,8 @@ def apply_both(top: Path, old: Revision, new: Revision,
         if between:
             between(before, after)
         outcomes = after.apply()
+        if afterwards:
+            afterwards(after)
     shutil.rmtree(clone)
     shutil.rmtree(top.with_name("states"), ignore_errors=True)
     return error, outcomes

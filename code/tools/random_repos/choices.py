@@ -38,6 +38,7 @@ class Run(NamedTuple):
     var_files: tuple[str, ...] = ()
     backend_config: tuple[str, ...] = ()  # These settings are given to init.
     pipeline_words: tuple[str, ...] = ()  # The workflow has these: TF_VAR_a=b, or -var=a=b.
+    workspace: str = ""  # Without one, the environment and the region name it.
 
 
 class Choices:

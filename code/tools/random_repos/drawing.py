@@ -5,8 +5,9 @@ import os
 
 from choices import FOCUS, Draw, Run, block
 from modules import Module, Modules
+from topics import APPLIED_BRANCH, BACKEND_FILES, OTHER_STATE
 from units import Unit, write_root
-from workflows import with_count_from_ci, with_workflow
+from workflows import with_count_from_ci, with_jobs, with_workflow
 
 LOCK = '# This file is maintained automatically by "@ init".\n'
 # Init drops this entry, since nothing uses the provider. So its version need not be installed.
@@ -41,6 +42,8 @@ class Revision(Modules):
         self.add_locks()
         if self.topic.name == "pipeline-variables":
             self.runs = with_workflow(self, self.stacks[-1].directory, self.runs)
+        if self.style == "jobs":
+            self.runs = with_jobs(self, self.runs)
         if self.topic.name == "pinned-count":
             self.runs = with_count_from_ci(self, self.stacks[-1].directory, self.runs)
         if self.style == "terragrunt":
@@ -67,6 +70,8 @@ class Revision(Modules):
             return ["dev", "prod"]
         if self.topic.name in ("computed-dependency", "mocked-output"):  # Each unit takes long.
             return ["prod"]
+        if self.topic in (APPLIED_BRANCH, OTHER_STATE):
+            return ["dev", "prod"]
         more = [] if self.style == "workspaces" else [["dev", "prod", "test"]]
         return self.pick("slip", "environments", ["dev", "prod"], ["prod"], *more)
 
@@ -142,6 +147,8 @@ class Revision(Modules):
         value = self.by_way(self.topic.way, at, name, 1)
         if self.topic.name == "stage-picks-keys":
             self.files[path] = focus_block(f'toset([{value}, "b"])', "for_each")
+        elif self.topic in (APPLIED_BRANCH, OTHER_STATE):
+            self.files[path] = self.staged_focus(value)
         elif self.move():
             self.files["modules/part/main.tf"] = focus_block(value)
             self.files[path] = block('module "part"', at.source("modules/part"))
@@ -152,6 +159,20 @@ class Revision(Modules):
         if self.move() == "with moved":
             address = f"terraform_data.{FOCUS}"
             self.files[path] += block("moved", f"from = {address}", f"to = module.part.{address}")
+
+    def staged_focus(self, value: str) -> str:
+        """Return a focus that a commit may destroy, in all stages or in the only one with it."""
+        others = block('variable "stage"') + block(
+            'resource "terraform_data" "release"', "input = var.stage")
+        fates = ["replaced"] if self.topic == OTHER_STATE else ["replaced", "deleted", "renamed"]
+        fate = self.pick("slip", f"{FOCUS} goes", "", *fates)
+        if fate == "deleted":
+            return others
+        label = f"{FOCUS}_new" if fate == "renamed" else FOCUS
+        return others + block(
+            f'resource "terraform_data" "{label}"',
+            'count = var.stage == "prod" ? 1 : 0' if self.topic == OTHER_STATE else "",
+            "triggers_replace = " + ('"new"' if fate == "replaced" else value))
 
     def add_relatives(self, at: Module) -> None:
         """Add the stack that is split from another, is copied from it, or calls it."""
@@ -207,6 +228,8 @@ class Revision(Modules):
     def var_files(self, at: Module, name: str) -> list[str]:
         """Return the files that the pipeline passes with -var-file."""
         stack = os.path.basename(at.directory)
+        if self.style == "jobs":
+            return []
         if self.style == "tree":
             common = self.pick("fixed", "common file", [], ["vars/common.tfvars"])
             return [*common, f"vars/{name}/{stack}.tfvars"]
@@ -249,8 +272,18 @@ class Revision(Modules):
             self.files[f"{at.directory}/env/{name}/backend.tf"] = backend
         if self.topic.name == "required-variable" and has_focus:
             self.require_variable(at, name, chosen[-1])
+        if self.topic in (APPLIED_BRANCH, OTHER_STATE) and chosen:
+            self.add_lines(chosen[-1], {"stage": f'"{name}"'})
         run = Run(at.directory, name, "", tuple(chosen), self.given_to_init(at.name))
+        if self.backend == BACKEND_FILES:
+            run = self.with_backend_file(run, f"{at.name}-{name}")
         self.runs += self.in_regions(run) if self.topic.name == "two-files" else [run]
+
+    def with_backend_file(self, run: Run, state: str) -> Run:
+        """Return a run whose state a file for init chooses, and not its workspace."""
+        file = f"backends/{run.environment}.tfbackend"
+        self.add_lines(f"{run.directory}/{file}", {"path": f'"{self.state_path(state)}"'})
+        return run._replace(backend_config=(file,), workspace="default")
 
     def name_environment(self, at: Module, name: str, path: str) -> None:
         defaults = ['default = "dev"'] + [""] * (not self.topic.has_defaults)

@@ -5,9 +5,11 @@ import json
 from pathlib import Path
 
 from applying import Outcome, Pipeline, call, outcome_of
-from choices import Run
+from choices import FOCUS, Run
+from topics import APPLIED_BRANCH, OTHER_STATE
 
 WHOLE, STALE, TARGETED = "whole", "stale", "targeted"
+APPLIED, FOREIGN = "applied", "foreign"
 SAVED, SHOWN = "tfplan", "tfplan.json"
 
 
@@ -39,6 +41,23 @@ def harmless_target(folder: Path) -> str:
                 "terraform_data.absent")
 
 
+def plan_with_state_of_dev(pipeline: Pipeline, run: Run, folder: Path, real: Outcome) -> None:
+    """Plan as a job that forgets to switch the state, if the run loses what only it has.
+
+    That plan creates the focus. For another loss, it may look just like one after an apply.
+    """
+    dev = pipeline.revision.runs[0]
+    if [f"terraform_data.{FOCUS}[0]"] in real.lost:
+        plan(pipeline, dev._replace(var_files=run.var_files, pipeline_words=run.pipeline_words),
+             folder)
+
+
+def plan_applied_branch(scratch: Path, new: Pipeline) -> None:
+    """Plan dev once more, now that it has the new revision."""
+    if new.revision.topic == APPLIED_BRANCH:
+        plan(new, new.revision.runs[0], plan_folder(scratch, APPLIED, 0))
+
+
 def make_plans(scratch: Path, old: Pipeline, new: Pipeline) -> None:
     """Plan each run. One that loses something also gets a targeted plan, and one of the old revision."""
     losing = {}
@@ -48,6 +67,8 @@ def make_plans(scratch: Path, old: Pipeline, new: Pipeline) -> None:
         if outcome.lost and not outcome.error:
             losing[run.directory, run.environment, run.region] = number
             plan(new, run, plan_folder(scratch, TARGETED, number), f"-target={harmless_target(whole)}")
+            if new.revision.topic == OTHER_STATE and run.environment == "prod":
+                plan_with_state_of_dev(new, run, plan_folder(scratch, FOREIGN, number), outcome)
     if not losing:
         return
     old.check_out()

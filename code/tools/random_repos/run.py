@@ -19,7 +19,8 @@ a crash, if too many old revisions fail, and for any of the first five:
     PLAN REFUSED    A whole plan of the new revision does not settle its run.
 
 The tools also plan the new revision before they apply it. `-plan=DIR` gets all those plans, and
-then some that are left out, swapped, stale or targeted. No loss may pass with either.
+then some that are left out, swapped, stale or targeted. Two topics add a fresh plan that misleads:
+that of dev alone after its apply, and that of prod with the state of dev. No loss may pass.
 
 Consecutive seeds go through the topics of topics.py in turn, and the default is one round.
 MG is the command to check, if that is not code/main.py. With KEEP=DIRECTORY, each draw gets a
@@ -50,7 +51,7 @@ from choices import Draw, Run
 from drawing import Revision
 from following import follow, pasted
 from judging import FAULTS, NEEDLESS, Entry, Verdict, judge_output, judge_stakes
-from planning import make_plans
+from planning import make_plans, plan_applied_branch
 from settling import NEEDLESS_WITH_PLANS, settle
 from topics import ROUND
 
@@ -81,7 +82,8 @@ def make_record(seed: int, draw: Draw, old: Revision, new: Revision) -> Record:
     """Commit both revisions of a draw, and let the real tools apply them."""
     top = draw.scratch / "repository"
     create(top, old, new)
-    error, outcomes = apply_both(top, old, new, partial(make_plans, draw.scratch))
+    error, outcomes = apply_both(top, old, new, partial(make_plans, draw.scratch),
+                                 partial(plan_applied_branch, draw.scratch))
     losses = sum(len(each.lost) for each in outcomes)
     return Record(
         seed=seed,

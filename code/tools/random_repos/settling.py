@@ -11,7 +11,7 @@ from subprocess import CompletedProcess
 from applying import Outcome
 from choices import Run
 from judging import Entry, Verdict
-from planning import SAVED, SHOWN, STALE, TARGETED, WHOLE, plan_folder
+from planning import APPLIED, FOREIGN, SAVED, SHOWN, STALE, TARGETED, WHOLE, plan_folder
 
 RISK_STAYS, PLANS_STOP, PLAN_REFUSED = NEEDLESS_WITH_PLANS = "RISK STAYS", "PLANS STOP", "PLAN REFUSED"
 LEFT_OUT, SWAPPED = "left out", "swapped"
@@ -54,6 +54,26 @@ def spoiled(scratch: Path, outcomes: list[Outcome], chance: Random) -> tuple[dic
     return plans, ways
 
 
+def misleading(scratch: Path, outcomes: list[Outcome]) -> Iterator[tuple[str, dict[Path, Path]]]:
+    """Yield each set of fresh plans that lacks a loss of prod, after its name."""
+    if len(outcomes) != 2 or not outcomes[1].lost:
+        return
+    dev, prod = (place_of(each.run) for each in outcomes)
+    if (applied := plan_folder(scratch, APPLIED, 0)).exists():
+        yield "plans of an applied branch", {dev: applied}
+    if (foreign := plan_folder(scratch, FOREIGN, 1)).exists():
+        yield "plans of another state", {dev: plan_folder(scratch, WHOLE, 0), prod: foreign}
+
+
+def judge_spoiled(name: str, done: CompletedProcess[str], reason: str) -> Verdict:
+    """Judge the verdict of a check whose plans lack a loss."""
+    if not done.stdout:
+        return Verdict(f"crash with {name}", done.stderr[-300:])
+    if json.loads(done.stdout)["verdict"] == "pass":
+        return Verdict(f"LOSS PASSES with {name}", reason)
+    return Verdict(f"{name} stop a loss", reason)
+
+
 def risks_in(answer: Entry) -> list[Entry]:
     return [each for each in answer["not_compared"] if each["risk"]]
 
@@ -91,14 +111,14 @@ def settle(scratch: Path, outcomes: list[Outcome], chance: Random,
     refused = [f"{each['plan']}: {each['reason']}" for each in answer["evidence"] if each["plan"] and each["reason"]]
     if refused and not any(each.error for each in outcomes):
         yield Verdict(PLAN_REFUSED, refused[0])
+    if offline["verdict"] == "pass":
+        return
     plans, ways = spoiled(scratch, outcomes, chance)
     lay_out(bad, plans, chance)
-    if not ways or not bad.exists() or offline["verdict"] == "pass":
-        return
-    done = check(f"-plan={bad}")
-    if not done.stdout:
-        yield Verdict("crash with spoiled plans", done.stderr[-300:])
-    elif json.loads(done.stdout)["verdict"] == "pass":
-        yield Verdict("LOSS PASSES with spoiled plans", ", ".join(ways))
-    else:
-        yield Verdict("spoiled plans stop a loss", ", ".join(ways))
+    if ways and bad.exists():
+        yield judge_spoiled("spoiled plans", check(f"-plan={bad}"), ", ".join(ways))
+    fresh = scratch / "misleading"
+    for name, plans in misleading(scratch, outcomes):
+        lay_out(fresh, plans, chance)
+        if fresh.exists():
+            yield judge_spoiled(name, check(f"-plan={fresh}"), ", ".join(map(str, plans)))

@@ -11,7 +11,9 @@ PLAIN, OWN_FILES, UNITS = ("plain",), ("own files",), ("terragrunt",)
 WITH_FILES = ("own files", "tree", "settings")
 WITHOUT_UNITS = (*PLAIN, *WITH_FILES, "workspaces")
 STYLES = (*WITHOUT_UNITS, *UNITS)
+JOBS = ("jobs",)  # Only a variable from CI and the state tell the environments apart.
 WRITTEN = ("written",)
+BACKEND_FILES = "a file for each environment"
 FREE_DRAWS = 8  # This many draws of each round have no topic.
 
 
@@ -78,11 +80,19 @@ UNKNOWNS = (
 
 PIPELINE = Topic("pipeline-variables", "literal", PLAIN + OWN_FILES)  # A workflow overrides defaults.
 
+# These get a further plan: of dev after its apply, and of prod with the state of dev.
+APPLIED_BRANCH = Topic(
+    "applied-branch", "literal", JOBS * 3 + OWN_FILES, (BACKEND_FILES, "written"), (1,))
+OTHER_STATE = Topic(
+    "other-state", "literal", JOBS + WITH_FILES, (BACKEND_FILES, "written"), (1,))
+
 # In these, a loss hides behind a count or behind a fresh plan.
 HIDDEN_LOSSES = (
     Topic("pinned-count", "literal", PLAIN + OWN_FILES, stacks=(1,)),
     Topic("tried-output", "new output", PLAIN + OWN_FILES, ("written", ""), (2,)),
     Topic("mocked-output", "setting", UNITS, stacks=(2,), aim="output"),
+    APPLIED_BRANCH,
+    OTHER_STATE,
 )
 
 # Consecutive seeds go through these in turn.

@@ -46,3 +46,22 @@ def with_count_from_ci(draw: Choices, directory: str, runs: list[Run]) -> list[R
     draw.outside.add("a count from CI")
     words = (f"TF_VAR_copies={draw.pick('fixed', 'copies', 1, 2, 3, 3)}",)
     return [run._replace(pipeline_words=words) for run in runs]
+
+
+def with_jobs(draw: Choices, runs: list[Run]) -> list[Run]:
+    """Return the runs with the stage that CI gives to each. A workflow may show that."""
+    lines = ["jobs:"]
+    for run in runs:
+        init = "tofu init" + "".join(f" -backend-config={each}" for each in run.backend_config)
+        lines += [
+            f"  {run.environment}:",
+            "    env:",
+            f"      TF_VAR_stage: {run.environment}",
+            f"      TF_WORKSPACE: {run.workspace or run.environment}",
+            "    steps:",
+            f"      - run: {init} && tofu apply",
+            f"        working-directory: {run.directory}"]
+    if draw.pick("fixed", "the jobs are in the repository", True, False):
+        draw.files[".github/workflows/deploy.yml"] = "\n".join([*lines, ""])
+    draw.outside.add("the stage from CI")
+    return [run._replace(pipeline_words=(f"TF_VAR_stage={run.environment}",)) for run in runs]
