@@ -46,7 +46,7 @@ class AdviceIsForTheCaller(Upgrading):
             "aws_lb_target_group.g", "name = var.name", "port = «80¦81»", "lifecycle { create_before_destroy = true }")
         comment = self.upgrade(module, 'name = "a"')
         self.assertIn("another name in the same change", comment)
-        self.assertIn("only the module's author", comment)
+        self.assertNotIn("only the module's author", comment)
         self.assertIn("passes", self.upgrade(module, 'name = "«a¦b»"'))
 
     def test_what_is_in_use_is_detached_first(self):

@@ -312,10 +312,10 @@ class InADownloadedModule(Asked):
         told = self.inside(pools, error('"blue-pool" already exists', "module.m.acme_pool.q"))
         self.assertEqual(1, told.count("the module's author"))
 
-    def test_so_does_an_error_of_the_language(self):
+    def test_an_error_of_the_language_points_to_what_the_caller_can_check(self):
         for address in ("module.m.x_y.a", ""):
             told = self.inside(block("x_y.a", "v = var.no"), error("Reference to undeclared input variable", address))
-            self.assertRegex(told, "downloaded module.m.*author can fix it. at main.tf:4")
+            self.assertRegex(told, "comes with module.m. -> Check the inputs and the version of that call.* at main.tf:4")
 
     def test_so_does_a_cycle(self):
         told = self.inside(block("x_y.a", "v = x_y.b.id") + block("x_y.b", "v = x_y.a.id"),

@@ -142,7 +142,7 @@ class InUse(Failed):
     def test_a_suspect_in_a_downloaded_module_is_named_without_a_line(self):
         self.files({".terraform/modules/m/main.tf": self.STACK, ".terraform/modules/modules.json": {"Modules": [
             {"Key": "m", "Source": "registry.terraform.io/a/b/c", "Dir": ".terraform/modules/m"}]}})
-        self.assertIn("in-use | module.m.x_door.b: Run it again, which may be enough.\nThat block is in", self.found(
+        self.assertIn("in-use | module.m.x_door.b: Run it again, which may be enough. That block is in", self.found(
             "module.m.x_door.b: Destroying...", "module.m.x_app.a: Destroying...",
             "module.m.x_door.b: Destruction complete after 5s", "Error: in use by module.m.x_door.b",
             stack=block('module "m"', 'source = "a/b/c"')))

@@ -285,8 +285,8 @@ class DangersOfAReplacement(Specs):
             f"«{block('aws_security_group.g')}¦»"
             + block("aws_instance.i", "vpc_security_group_ids = [«aws_security_group.g.id¦»]")), """
             removed-too-early (warning): aws_security_group.g is destroyed before the update that
-                makes aws_instance.i stop using it. Most clouds refuse to destroy an object that is
-                in use. -> Apply twice: first keep aws_security_group.g and add "lifecycle {
+                makes aws_instance.i stop using it.
+                -> Apply twice: first keep aws_security_group.g and add "lifecycle {
                 create_before_destroy = true }" to it, then remove aws_security_group.g.""")
 
     def test_a_filter_only_mentions_an_object_and_does_not_use_it(self):

@@ -45,11 +45,12 @@ class OneParagraphForEachCause(Comment):
         text = self.comment({"main.tf": self.TWO}, {"main.tf": self.TWO.replace('= "a', '= "b') + wrong})
         self.assertRegex(text, r"(?s)Add this to `[^`]*.minigraph.hcl`.*Also add this above `main.tf:\d+`[^#]*# [^#]*=invalid")
 
-    def test_the_headline_of_an_upgrade_names_the_provider_and_the_advice_says_what_to_look_for(self):
+    def test_the_headline_of_an_upgrade_names_the_provider_and_one_sentence_advises_a_plan(self):
         text = block('provider "aws"', 'version = "~> 5.0"') + block("aws_s3_bucket.a")
         told = self.comment({"main.tf": text}, {"main.tf": text.replace("5.0", "6.0")})
         self.assertTrue(told.startswith("### 🟡 This change may lose data: the aws provider goes from version 5 to 6\n"))
-        self.assertIn("whether any of that is destroyed or replaced. If not, accept the risk.", told)
+        self.assertEqual(["If CI makes plans, let them settle this: pass them to `review -plan=DIR`."],
+                         [line for line in told.split("<details>")[0].split("\n") if "plan" in line])
         self.assertIn("main.tf`: partly checked", told)
 
     def test_a_risk_beside_a_loss_has_its_own_list(self):
@@ -141,8 +142,8 @@ class ARiskSaysWhatIsAtStakeAndWhyThatIsOpen(Comment):
         text = ROOT_MODULE + "".join(block(f'module "{name}"', 'source = "acme/m/aws"', f"{name} = 1") for name in "abc")
         self.assertIn("to check 3 modules such as `module.a`.** The change may affect them.", self.edited(text, "= 1", "= 2"))
 
-    def test_it_points_to_the_way_to_accept(self):
-        self.assertTrue(self.edited(self.REMOTE, "size = 1", "size = 2").endswith("open *If this is intended* below.\n\n"))
+    def test_no_sentence_points_to_the_fold_below_it(self):
+        self.assertNotIn("If this is intended", self.edited(self.REMOTE, "size = 1", "size = 2"))
 
     def test_how_to_fill_in_folded_code_is_folded_too(self):
         told = self.edited(ROOT_MODULE + block("acme_db.a", "size = 1"), "size = 1", "size = 2")

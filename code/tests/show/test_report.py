@@ -92,7 +92,7 @@ class AlikeThingsShareALine(Report):
     def test_the_blocks_that_go_from_one_file_do(self):
         many = "".join(block(f"aws_s3_bucket.n{at}") for at in range(30))
         text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
-        self.assertEqual((1, 1), (text.count("error (data-loss): 30 blocks are removed"), text.count("minigraph:ignore")))
+        self.assertEqual((1, 1), (text.count("error (data-loss): Blocks are removed"), text.count("minigraph:ignore")))
         self.assertLessEqual(text.count("\n"), 62)
         self.assertEqual(30, self.told("review", "-since=HEAD", "-all").count("destroy = false"))
 

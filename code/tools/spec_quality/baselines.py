@@ -164,7 +164,7 @@ def environment_lines(answer: main.ReviewAnswer) -> Iterator[str]:
 
 def edit_lines(answer: main.ReviewAnswer) -> Iterator[str]:
     """Yield each edit of each resource at risk, with its place."""
-    for stake, _ in (each for group in main.blockers_by_cause(answer, True) for each in group):
+    for stake, *_ in (each for group in main.blockers_by_cause(answer, True) for each in group):
         for edit in stake.edits:
             kind = "" if edit.is_traced else "(a setting)"
             yield line_of(stake.stack, stake.environment, f"{stake.what}:", edit.name, edit.what, edit.place, kind)
