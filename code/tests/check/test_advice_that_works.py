@@ -288,6 +288,9 @@ class AMovedStackIsNamedOnlyWithItsOwnOrigin(Following):
     def test_a_guess_is_not_named(self):
         self.assertEqual({}, self.pairs({"live/dev": "live/a", "live/prod": "live/b"}))
 
+    def test_nor_is_a_move_to_another_environment(self):
+        self.assertEqual({}, self.pairs({"live/prod": "envs/pre-prod"}))
+
 
 def moved(old, new):
     return block("moved", f"from = {old}", f"to = {new}")

@@ -33,6 +33,7 @@ class ItsSilenceHoldsInItsOwnEnvironment(Planning):
 
     def test_so_does_a_state_or_a_workspace_or_a_value_of_the_pipeline(self):
         self.assertEqual("risk", self.verdict(ROOT_MODULE, VALUES))
+        self.assertEqual("risk", self.verdict(ROOT_MODULE.replace("s3", "local"), VALUES))
         self.assertEqual("risk", self.verdict(backend("a") + block("locals", "a = terraform.workspace"), VALUES))
         self.assertEqual("risk", self.verdict(backend("a"), {**VALUES, "app/go.sh": "terraform apply -var stage=$1\n"}))
 
@@ -41,6 +42,10 @@ class ItsSilenceHoldsInItsOwnEnvironment(Planning):
         self.verdict_with(self.again()["not_compared"][0]["paste"][-1])
         self.assertEqual("pass", self.again()["verdict"])
         self.assertEqual("pass", self.verdict(ROOT_MODULE, {".minigraph.hcl": block('environment "dev"', 'stacks = ["app"]')}))
+
+    def test_a_deleted_module_is_such_a_loss_without_being_downloaded(self):
+        self.edit(NAME, "«" + block('module "m"', 'source = "a/b/c"') + "¦»", {})
+        self.assertEqual("risk", self.with_plans(dev=shown())["verdict"])
 
     def test_an_update_of_the_edited_argument_is_no_silence(self):
         self.edit('"${var.owner}-${var.stage}«¦-2»"', files={})
