@@ -41,7 +41,8 @@ class ALookupWithOneMakerIsAnEdge(Monorepo):
                  block("filter", 'name = "tag:Tier"', 'values = ["NAME"]')),
                 ("aws_security_group", 'name = "shop"', "", block("filter", 'name = "group-name"', 'values = ["NAME"]')),
                 ("aws_secretsmanager_secret", 'name = "shop"', "aws_secretsmanager_secret_version", 'secret_id = "NAME"'),
-                ("aws_ssm_parameter", 'name = "/my/shop/a"', "aws_ssm_parameters_by_path", 'path = "/my/NAME"'),
+                ("aws_ssm_parameter", 'name = "/my/shop/database_password"', "aws_ssm_parameters_by_path", 'path = "/my/NAME"'),
+                ("aws_acm_certificate", 'domain_name = "shop.org"', "", 'domain = "NAME.org"'),
                 ("aws_s3_object", 'bucket = "b"\nkey = "shop"', "", 'bucket = "b"\nkey = "NAME"'),
                 ("kubernetes_secret_v1", 'metadata { name = "shop" }', "kubernetes_secret", 'metadata { name = "NAME" }')):
             found = [self.is_joined(block('variable "a"') + block(f"{kind}.a", made),
@@ -60,7 +61,7 @@ class ALookupWithOneMakerIsAnEdge(Monorepo):
     def test_a_partly_known_name_has_to_say_enough(self):
         start = block('variable "a"') + block('variable "b"')
         for made, asked, joined in (("${var.a}-vpc", "${var.a}-vpc", True), ("orders-${var.a}", "orders-dev", True),
-                                    ("${var.a}-vpc", "orders-vpc", False), ("${var.a}", "${var.a}", False),
+                                    ("${var.a}ReadOnly", "S3ReadOnly", False), ("${var.a}", "${var.a}", False),
                                     ("${var.a}-db", "${var.b}-db", False)):
             self.assertEqual(joined, self.is_joined(start + MAKES.replace("/shop/port", made),
                                                     start + ASKS.replace("/shop/port", asked)), made)
@@ -84,6 +85,18 @@ class NoEdgeIsBetterThanAFalseOne(Monorepo):
         self.assertEqual([True, False], [self.is_joined(secret("", "one"), secret("data.", each)) for each in ("one", "two")])
         self.assertFalse(self.is_joined(block("aws_route53_zone.a", 'name = "a.org"', "vpc {}"),
                                         block("data.aws_route53_zone.a", 'name = "a.org"')))
+
+    def test_or_another_vpc(self):
+        group = 'name = "web"\nvpc_id = data.aws_vpc.a.id'
+        made = block("data.aws_vpc.a", 'tags = { Name = "shop" }') + block("aws_security_group.a", group)
+        found = [self.is_joined(made, block("data.aws_vpc.a", line) + block("data.aws_security_group.a", group))
+                 for line in ('tags = { Name = "shop" }', 'tags = { Name = "old" }', "default = true")]
+        self.assertEqual([True, False, False], found)
+
+    def test_a_chosen_environment_has_only_its_own_edges(self):
+        files = {f"app/{name}.tfvars": f'a = "{name}"' for name in ("shop", "mill")}
+        self.assertTrue(self.is_joined(MAKES, block('variable "a"') + ASKS.replace("shop", "${var.a}"), **files))
+        self.assertIn("wave 1: app, base", self.done("order", "-environment=mill"))
 
     def test_none_crosses_environments(self):
         self.assertEqual("", self.edges({"base-dev": MAKES, "app/production": ASKS}))
@@ -148,6 +161,17 @@ class EveryAnswerHasTheEdge(Monorepo):
                          " (app/main.tf:1), likely aws_ssm_parameter.a (base/main.tf:1) base",
                          unwrapped(self.run_main("why", "app", "base").out))
         self.assertIn("Likely, as app looks up", self.run_main("why", "-destroy", "base", "app").out)
+
+    def test_a_change_that_breaks_the_lookup_still_has_it_as_a_dependent(self):
+        self.commit({})
+        self.files({"base/main.tf": MAKES.replace("port", "host") + ROOT_MODULE})
+        self.assertEqual(["app"], json.loads(self.done("order", "-since=HEAD", "-json"))["dependents"])
+
+    def test_no_picture_lets_likely_edges_stand_for_a_sure_one(self):
+        state = block("data.terraform_remote_state.a", 'backend = "s3"', 'config = { bucket = "b", key = "base" }')
+        self.edges({"base": MAKES + backend("s3", 'bucket = "b"', 'key = "base"'), "db": ASKS + MAKES.replace("port", "db"),
+                    "app": ROOT_MODULE + state + ASKS.replace("port", "db")})
+        self.assertIn('"app" -> "base";', self.done("graph"))
 
     def test_each_picture_marks_it_as_likely(self):
         for form, mark in (("dot", "dotted"), ("mermaid", "-. likely"), ("svg", '<path class="likely'),
