@@ -23,7 +23,8 @@ class TheErrorDecidesTheDirection(Explaining):
 
     def test_what_is_gone_is_needed_what_holds_needs_and_else_there_is_no_line(self):
         text = block("x_app.a") + block("x_key.b", 'name = "main-key"')
-        for words, lines in (("not found", ["depends_on = [x_key.b]"]), ("failed", []),
+        for words, lines in (("not found", ["depends_on = [x_key.b]"]), ("failed", []), ("cannot delete: not found", []),
+                             ("Forbidden: it is attached to it", ["depends_on = [x_app.a] in x_key.b"]),
                              ("is still using it", ["depends_on = [x_app.a] in x_key.b"])):
             error = f'Error: deleting app: "main-key" {words}\n  with x_app.a,\n'
             for log in ("", "x_app.a: Destroying...\nx_key.b: Destroying...\nx_key.b: Destruction complete after 1s\n"):
@@ -77,6 +78,11 @@ class ADataSourceIsReadInThePlanUnlessSomethingDelaysIt(Explaining):
         self.assertEqual(["depends_on = [x_server.a]"], self.lines(text, "Error: no answer\n  with data.y_user.a,\n"))
         self.assertIn("read during the plan", self.done("why", "data.y_user.a", "x_server.a"))
 
+    def test_one_that_decides_instances_must_not_be_delayed(self):
+        text = block("x_server.a") + block('provider "y"', "host = x_server.a.ip") + block("data.y_user.a")
+        told = self.explained(text + block("x_y.a", "count = data.y_user.a.size"), "Error: not found\n  with data.y_user.a,\n")
+        self.assertEqual((True, False), ("-target=x_server.a" in told, "depends_on =" in told))
+
     def test_but_not_if_it_is_delayed_or_may_be(self):
         for files in (self.stack("x_account.a.id"), self.stack("x_account.a.mail"),
                       self.stack(call="depends_on = [x_account.a]")):
@@ -99,6 +105,11 @@ class AnotherStackMayHaveToComeFirst(Explaining):
                                                                      f"a = {code}")}
             self.assertIn("Apply net first", self.lacking(files, code))
             self.assertIn("not about order", self.lacking(files, code, output="zones"))
+
+    def test_but_not_if_something_else_lacks_the_attribute(self):
+        for code in ("data.terraform_remote_state.n.zone", "data.terraform_remote_state.n.outputs.a.zone"):
+            files = {"app/main.tf": ROOT_MODULE + self.STATE + block("locals", f"a = {code}")}
+            self.assertIn("not about order", self.lacking(files, code))
 
     def test_or_in_a_dependency(self):
         unit = block('dependency "n"', 'config_path = "../net"') + "inputs = {\n  a = dependency.n.outputs.zone\n}\n"
