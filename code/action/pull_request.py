@@ -1,0 +1,128 @@
+"""Keep one comment on a pull request up to date, through GitHub's REST API."""
+from __future__ import annotations
+
+import itertools
+import json
+import time
+from collections.abc import Iterator
+from contextlib import suppress
+from http.client import HTTPException
+from typing import Any, NamedTuple
+from urllib.error import HTTPError
+from urllib.request import Request, urlopen
+
+JOB_LOGIN = "github-actions[bot]"
+PAUSES = (1, 3)  # seconds before a request is tried again
+
+
+class ApiError(Exception):
+    """GitHub has refused a request, or with status 0 has not answered it."""
+
+    def __init__(self, status: int) -> None:
+        super().__init__(f"HTTP {status}" if status else "no answer")
+        self.status = status
+
+
+class Reply(NamedTuple):
+    """The JSON of a response, and whether another page follows."""
+
+    data: Any
+    has_more: bool
+
+
+class PullRequest(NamedTuple):
+    """A pull request, and the way to reach it."""
+
+    api: str
+    repository: str
+    number: int
+    token: str
+    is_job_token: bool
+
+    @property
+    def issues(self) -> str:
+        """The path below which the API has the comments."""
+        return f"repos/{self.repository}/issues"
+
+    def send_once(self, method: str, path: str, body: str) -> Reply:
+        """Make a request, with the text of a comment if there is one."""
+        headers = {"Accept": "application/vnd.github+json", "Content-Type": "application/json",
+                   "User-Agent": "minigraph"}
+        data = json.dumps({"body": body}).encode() if body else None
+        try:
+            request = Request(f"{self.api.rstrip('/')}/{path}", data, headers, method=method)
+            request.add_unredirected_header("Authorization", f"Bearer {self.token}")
+            with urlopen(request, timeout=20) as response:
+                return Reply(json.loads(response.read() or "{}"),
+                             'rel="next"' in response.headers.get("Link", ""))
+        except HTTPError as error:
+            error.close()
+            raise ApiError(error.code) from None
+        except (OSError, HTTPException, ValueError):
+            raise ApiError(0) from None
+
+    def send(self, method: str, path: str, body: str = "") -> Reply:
+        """Make a request, and repeat it while the server is in trouble."""
+        for pause in PAUSES:
+            try:
+                return self.send_once(method, path, body)
+            except ApiError as error:
+                if 0 < error.status < 500:
+                    raise
+            time.sleep(pause)
+        return self.send_once(method, path, body)
+
+    def has_moved_on(self, commit: str) -> bool:
+        """Return whether the head is known to be another commit by now."""
+        with suppress(ApiError, LookupError, TypeError):
+            reply = self.send_once("GET", f"repos/{self.repository}/pulls/{self.number}", "")
+            return bool(reply.data["head"]["sha"] != commit)
+        return False
+
+    def login(self) -> str:
+        """Return who writes with the token, or "" for an app, which may not ask that."""
+        if self.is_job_token:
+            return JOB_LOGIN
+        with suppress(ApiError, LookupError, TypeError):
+            return str(self.send("GET", "user").data["login"])
+        return ""
+
+    def own_comments(self, marker: str) -> Iterator[str]:
+        """Yield the path of each comment that we have begun with a marker, oldest first."""
+        login = self.login()
+        for page in itertools.count(1):
+            path = f"{self.issues}/{self.number}/comments?per_page=100&page={page}"
+            reply = self.send("GET", path)
+            for comment in reply.data:
+                user = comment.get("user") or {}
+                is_ours = (user.get("login") in (login, JOB_LOGIN) if login
+                           else user.get("type") == "Bot")
+                if is_ours and (comment.get("body") or "").startswith(marker):
+                    yield f"{self.issues}/comments/{comment['id']}"
+            if not reply.has_more:
+                return
+
+    def keep_comment(self, marker: str, text: str) -> None:
+        """Make a text our only comment with a marker. One that cannot be edited is replaced."""
+        body = f"{marker}\n{text}"
+        outdated = list(self.own_comments(marker))
+        is_written = False
+        if outdated:
+            with suppress(ApiError):
+                self.send("PATCH", outdated[-1], body)
+                outdated.pop()
+                is_written = True
+        try:
+            for path in outdated:
+                self.delete(path)
+        finally:
+            if not is_written:  # only once, since a second try could add a second comment
+                self.send_once("POST", f"{self.issues}/{self.number}/comments", body)
+
+    def delete(self, path: str) -> None:
+        """Delete a comment, unless it is gone already."""
+        try:
+            self.send("DELETE", path)
+        except ApiError as error:
+            if error.status != 404:
+                raise

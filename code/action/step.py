@@ -1,0 +1,198 @@
+"""The step of action.yml: run the check once, and publish its report however it ends."""
+from __future__ import annotations
+
+import hashlib
+import html
+import json
+import os
+import re
+import secrets
+import shlex
+import signal
+import subprocess
+import sys
+import tempfile
+import traceback
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from base_commit import Checkout, SetupError, base_of
+from pull_request import ApiError, PullRequest
+
+PROGRAM = Path(__file__).resolve().parents[1] / "main.py"
+VERDICTS = {"### 🟢": "pass", "### 🟡": "risk", "### 🔴": "fail"}  # by how a report begins
+MAX_NAME = 40  # characters; a report leaves some 500 of a comment's 65,536
+MAX_LOG = 20_000  # characters of error messages in the summary
+
+
+class Outcome(NamedTuple):
+    """How the check has ended."""
+
+    status: int
+    verdict: str
+    report: str
+    problem: str = ""  # why there is no verdict
+    log: str = ""  # never for the comment, in which GitHub masks no secrets
+
+
+def given(name: str) -> str:
+    """Return an input of the action."""
+    return os.environ.get(f"INPUT_{name}", "").strip()
+
+
+def failure(problem: str, log: str = "") -> Outcome:
+    """Return the outcome of a check that has no report of its own."""
+    report = f"### 🔴 minigraph has failed, so this change is not checked\n\n{problem}\n"
+    return Outcome(1, "error", report, problem, log)
+
+
+def command_line(event: dict[str, Any], token: str) -> list[str]:
+    """Return the arguments of minigraph that the inputs and the event stand for."""
+    directory = given("DIRECTORY") or "."
+    if not os.path.isdir(directory):
+        raise SetupError("The input `directory` names no directory. Add `actions/checkout`"
+                         " before this step, and give a path from the workspace.")
+    try:
+        further = shlex.split(given("ARGUMENTS"))
+    except ValueError:
+        raise SetupError("The input `arguments` has an unfinished quote or escape.") from None
+    options = {word.lstrip("-").partition("=")[0] for word in further if word.startswith("-")}
+    if options & {"format", "json"}:
+        raise SetupError("The report is Markdown. Take `-format` and `-json` out of `arguments`.")
+    if given("GET").lower() not in ("true", "false", ""):
+        raise SetupError("The input `get` must be `true` or `false`.")
+    words = [f"-chdir={directory}", "review", "-format=markdown",
+             f"-fail-on={given('FAIL_ON') or 'risk'}"]
+    if "since" not in options:
+        words.append(f"-since={base_of(event, Checkout(directory, token))}")
+    if given("PLANS"):
+        words.append(f"-plan={given('PLANS')}")
+    if given("GET").lower() == "true":
+        words.append("-get")
+    return words + further
+
+
+def review(words: list[str]) -> Outcome:
+    """Run minigraph. A report counts only if it agrees with the exit code."""
+    done = subprocess.run([sys.executable, "-X", "utf8", str(PROGRAM), *words], capture_output=True,
+                          stdin=subprocess.DEVNULL, encoding="utf-8", errors="replace")
+    print(done.stderr, end="")
+    verdict = next((word for sign, word in VERDICTS.items() if done.stdout.startswith(sign)), "")
+    if verdict and done.returncode in (0, 2, 3):
+        return Outcome(done.returncode, verdict, done.stdout)
+    failed = failure("See the job's log or summary for the error.", done.stderr)
+    return failed._replace(report=done.stdout) if verdict == "fail" else failed
+
+
+def check(event: dict[str, Any], token: str) -> Outcome:
+    """Return an outcome whatever happens, since an older comment must not stand."""
+    try:
+        return review(command_line(event, token))
+    except SetupError as error:
+        return failure(str(error))
+    except KeyboardInterrupt:
+        return failure("The job was cancelled, or ran out of time.")
+    except Exception:
+        traceback.print_exc()
+        return failure("See the job's log for the error.")
+
+
+@contextmanager
+def commands_stopped() -> Iterator[None]:
+    """Have the runner take all that is printed meanwhile as text."""
+    word = secrets.token_hex(16)
+    print(f"::stop-commands::{word}", flush=True)
+    try:
+        yield
+    finally:
+        print(f"\n::{word}::", flush=True)
+
+
+def comment_name() -> str:
+    """Return what tells this use of the action from others, if anything does."""
+    return "" if given("COMMENT").lower() in ("true", "false") else given("COMMENT")
+
+
+def marker_of(name: str) -> str:
+    """Return the hidden first line by which the next run finds a comment."""
+    if not name:
+        return "<!-- minigraph -->"
+    return f"<!-- minigraph {hashlib.sha256(name.encode()).hexdigest()[:16]} -->"
+
+
+def framed(outcome: Outcome) -> str:
+    """Return a report, below its name and what its heading does not tell."""
+    name = re.sub(r"[`\s]+", " ", comment_name())[:MAX_NAME]
+    parts = [f"`{name}`"] if name else []
+    if outcome.verdict == "pass" and outcome.status:
+        parts.append("🔴 **The check fails with `-strict`,** since some parts are unchecked.")
+    if given("PLANS") and os.environ.get("JOB_STATUS") == "failure":
+        parts.append("🔴 **An earlier step has failed,** so plans may be missing.")
+    return "\n\n".join([*parts, outcome.report])
+
+
+def append(variable: str, text: str) -> None:
+    """Add to one of the files that the runner reads after the step."""
+    with open(os.environ[variable], "a", encoding="utf-8") as file:
+        file.write(text)
+
+
+def write_files(outcome: Outcome) -> None:
+    """Write the report outside the checkout, then the outputs and the job summary."""
+    folder = tempfile.mkdtemp(prefix="minigraph-", dir=os.environ.get("RUNNER_TEMP"))
+    report = Path(folder, "report.md")
+    report.write_text(outcome.report, encoding="utf-8")
+    append("GITHUB_OUTPUT", f"verdict={outcome.verdict}\nreport={report}\n")
+    log = outcome.log and f"\n<pre>{html.escape(outcome.log[-MAX_LOG:], quote=False)}</pre>\n"
+    append("GITHUB_STEP_SUMMARY", framed(outcome) + log)
+
+
+def write_comment(event: dict[str, Any], token: str, outcome: Outcome) -> None:
+    """Bring the comment up to date, or say in the log and the summary why it is not."""
+    request = event["pull_request"]
+    place = PullRequest(os.environ["GITHUB_API_URL"], os.environ["GITHUB_REPOSITORY"],
+                        request.get("number") or event["number"], token,
+                        os.environ.get("IS_JOB_TOKEN") == "true")
+    head = request["head"].get("sha", "")
+    if head and not outcome.status and place.has_moved_on(head):
+        print("::notice::The pull request has a newer commit, so this pass is not posted.")
+        return
+    footer = head and f"\n<sub>minigraph, for commit {head[:7]}</sub>\n"
+    try:
+        place.keep_comment(marker_of(comment_name()), framed(outcome) + footer)
+    except ApiError as error:
+        text = f"Could not update the comment ({error}), so any older one is out of date."
+        source = (request["head"].get("repo") or {}).get("full_name", place.repository)
+        level = "warning"
+        if error.status == 403 and source != place.repository:
+            level, text = "notice", "A fork cannot comment, so the report is only in the summary."
+        elif error.status in (403, 404):
+            text += " Add `pull-requests: write` to `permissions`, or set `comment: false`."
+        print(f"::{level}::{text}")
+        append("GITHUB_STEP_SUMMARY", f"\n{text}\n")
+
+
+def main() -> int:
+    """Check, publish, and return the exit code of the check."""
+    token = os.environ.pop("INPUT_TOKEN", "").strip()  # what we start must not inherit it
+    event = json.loads(Path(os.environ["GITHUB_EVENT_PATH"]).read_bytes())
+    with commands_stopped():
+        outcome = check(event, token)
+        print(outcome.report)
+    if outcome.status:
+        reason = outcome.problem or "The job summary has the report."
+        print(f"::error::minigraph ended with exit code {outcome.status}. {reason}")
+    try:
+        write_files(outcome)
+    finally:
+        if event.get("pull_request") and given("COMMENT").lower() != "false":
+            write_comment(event, token, outcome)
+    return outcome.status
+
+
+if __name__ == "__main__":
+    os.dup2(1, 2)  # In one stream, nothing can overtake the line that stops commands.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    sys.exit(main())
