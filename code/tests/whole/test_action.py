@@ -1,0 +1,223 @@
+"""The GitHub action's step, against a stand-in on loopback. try_workflow.py runs it with act."""
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+import support
+import cases
+from fake_github import ACTION, JOB, LOGIN, TOKEN, GitHub, bucket, copy_action
+
+GREEN = "<!-- minigraph -->\n### 🟢 This change passes"
+LOSS = {"main.tf": bucket("b")}
+RISK = {"main.tf": bucket("${var.name}") + 'variable "name" {}\n'}
+
+
+class InJob(unittest.TestCase):
+    """A harmless pull request, whose target has meanwhile renamed another bucket."""
+
+    def setUp(self):
+        holder = support.temporary_directory()
+        self.addCleanup(holder.cleanup)
+        self.scratch = Path(holder.name)
+        copy_action(self.scratch, cases.compiled(support.CODE / "main.py"))
+        self.hub = GitHub(self.scratch)
+        self.addCleanup(self.hub.close)
+        self.hub.push("main", {"main.tf": bucket("a"), "other/main.tf": bucket("x")})
+        self.hub.push("topic", {"README.md": "new"})
+        self.hub.push("main", {"other/main.tf": bucket("y")})
+        self.push({})
+
+    def push(self, texts, **checkout):
+        self.hub.push("topic", texts)
+        self.event = self.hub.pull_request()
+        self.hub.check_out(**checkout)
+
+    def step(self, **inputs):
+        """Run the step, and return its exit code and its verdict."""
+        texts = {"EVENT_PATH": json.dumps(self.event), "OUTPUT": "", "STEP_SUMMARY": ""}
+        for name, text in texts.items():
+            (self.scratch / name).write_text(text)
+        variables = {**self.hub.environment, **self.hub.variables, "INPUT_TOKEN": TOKEN,
+                     "RUNNER_TEMP": str(self.scratch),
+                     "IS_JOB_TOKEN": json.dumps(self.hub.user == JOB),
+                     **{f"GITHUB_{name}": str(self.scratch / name) for name in texts},
+                     **{f"INPUT_{name.upper()}": text for name, text in inputs.items()}}
+        done = subprocess.run([sys.executable, "-X", "utf8", self.scratch / "action/step.py"],
+                              cwd=self.hub.clone, env=variables, capture_output=True)
+        self.log = done.stdout.decode()
+        self.assertNotIn("Traceback", self.log)
+        self.summary = (self.scratch / "STEP_SUMMARY").read_text("utf-8")
+        outputs = dict(re.findall(r"(\w+)=(.*)", (self.scratch / "OUTPUT").read_text()))
+        self.assertIn(Path(outputs["report"]).read_text("utf-8"), self.summary)
+        return done.returncode, outputs["verdict"]
+
+    def signs(self):
+        return "".join(re.search("### (.)", each)[1] for each in self.hub.bodies())
+
+    def assert_error(self, words, **inputs):
+        """The step fails with these words, and replaces a green comment."""
+        self.hub.comments.clear()
+        self.hub.add_comment(GREEN, JOB)
+        self.assertEqual(((1, "error"), "🔴"), (self.step(**inputs), self.signs()), self.log)
+        self.assertIn(words, self.summary)
+
+
+class TheBase(InJob):
+
+    def test_each_checkout_is_blamed_for_all_its_own_commits_and_no_others(self):
+        for texts, ending in (({}, (0, "pass")), (LOSS, (2, "fail"))):
+            self.hub.push("topic", texts)
+            for branch, depth in (("merge", 1), ("merge", 0), ("topic", 1), ("topic", 0)):
+                self.push({}, branch=branch, depth=depth)
+                self.assertEqual(ending, self.step(), (branch, depth, self.log))
+
+    def test_a_head_that_has_merged_its_target_is_no_test_merge(self):
+        self.hub.push("topic", RISK)
+        self.hub.git("merge", "-m", "Update", "main")
+        self.event = self.hub.pull_request()
+        self.hub.check_out("topic")
+        self.assertEqual((3, "risk"), self.step())
+
+    def test_a_commit_that_the_job_has_added_does_not_hide_it(self):
+        self.push(RISK)
+        self.hub.git("-C", str(self.hub.clone), "commit", "--allow-empty", "-m", "Format")
+        self.assertEqual((3, "risk"), self.step())
+
+    def test_a_rerun_after_the_merge_still_sees_the_change(self):
+        self.push(LOSS, branch="topic")
+        self.hub.git("branch", "-f", "main", "merge")
+        self.assertEqual((2, "fail"), self.step())
+
+    def test_without_a_login_the_token_fetches_it_and_is_not_stored(self):
+        for branch in ("merge", "topic"):
+            self.push({}, branch=branch, keeps_login=False)
+            self.assertEqual((0, "pass"), self.step())
+            self.assertNotIn(LOGIN, self.log + (self.hub.clone / ".git/config").read_text())
+
+    def test_a_merge_queue_has_one_but_no_comment(self):
+        self.hub.push("topic", RISK)
+        self.hub.push("topic", {"README.md": "newer"})
+        self.event = self.hub.merge_group()
+        self.hub.check_out()
+        self.assertEqual(((3, "risk"), ""), (self.step(), self.signs()))
+
+    def test_if_it_is_missing_the_step_says_what_to_add(self):
+        self.hub.git("-C", str(self.hub.clone), "remote", "remove", "origin")
+        self.assert_error("fetch-depth: 0")
+        shutil.rmtree(self.hub.clone / ".git")
+        self.assert_error("Add `actions/checkout`")
+
+    def test_a_checkout_of_the_target_does_not_pass(self):
+        self.push(LOSS, branch="main")
+        self.assert_error("does not contain this change")
+
+    def test_another_event_has_to_name_it(self):
+        self.push(LOSS, depth=2)
+        self.event = {}
+        self.assertEqual([(1, "error"), (2, "fail")],
+                         [self.step(), self.step(arguments="-since HEAD^")])
+
+
+class TheComment(InJob):
+
+    def test_it_is_found_on_a_later_page_among_others_that_quote_it(self):
+        users = [{"login": "ann", "type": "User"}, {"login": "echo[bot]", "type": "Bot"}, None]
+        for user in [*users * 40, JOB, *users]:
+            self.hub.add_comment(GREEN, user)
+        self.hub.add_comment(f"> {GREEN}", JOB)
+        self.push(LOSS)
+        self.step()
+        self.assertEqual("🟢" * 120 + "🔴" + "🟢" * 4, self.signs())
+
+    def test_each_name_keeps_its_own_and_false_has_none(self):
+        for name in ("true", "a -->", "a", "false"):
+            self.step(comment=name)
+        self.push(LOSS)
+        self.step(comment="a")
+        self.assertEqual("🟢🟢🔴", self.signs())
+
+    def test_the_token_of_a_person_or_an_app_keeps_one_too(self):
+        for kind in ("User", "Bot"):
+            self.hub.user = {"login": kind, "type": kind}
+            self.step()
+            self.step()
+        self.assertEqual([1, 2], [*self.hub.comments])
+
+    def test_neither_a_twin_nor_a_failed_edit_leaves_a_green_one(self):
+        self.push(LOSS)
+        for status in (502, 422):
+            self.hub.add_comment(GREEN, JOB)
+            self.hub.faults["PATCH"] = status
+            self.assertEqual(((2, "fail"), "🔴"), (self.step(), self.signs()))
+
+    def test_the_pass_of_an_older_commit_does_not_replace_it(self):
+        self.hub.push("topic", LOSS)
+        self.hub.add_comment(GREEN.replace("🟢", "🔴"), JOB)
+        self.assertEqual(((0, "pass"), "🔴"), (self.step(), self.signs()))
+
+    def test_a_token_that_only_reads_changes_no_exit_code(self):
+        self.hub.is_read_only = True
+        self.assertEqual((0, "pass"), self.step())
+        self.assertRegex(self.log, "::warning::.*pull-requests: write")
+
+    def test_it_tells_of_broken_code_a_crash_and_a_cancelled_job(self):
+        self.push({"main.tf": "resource {"})
+        self.assert_error("main.tf")
+        for code, words in ((f"print({GREEN.splitlines()[1]!a}); exit(137)", "has failed"),
+                            ("os.kill(os.getppid(), 15); time.sleep(9)", "cancelled")):
+            (self.scratch / "main.py").write_text(f"import os, time; time.sleep(0.1); {code}")
+            self.assert_error(words)
+
+
+class TheInputs(InJob):
+
+    def test_a_risk_that_does_not_fail_is_still_the_verdict(self):
+        self.push(RISK)
+        self.assertEqual((0, "risk"), self.step(fail_on="fail"))
+
+    def test_a_folder_in_the_arguments_narrows_the_check_but_the_directory_hides_nothing(self):
+        self.push(LOSS)
+        self.assertEqual([(0, "pass"), (3, "risk")],
+                         [self.step(arguments="other"), self.step(directory="other")])
+
+    def test_a_folder_is_checked_with_the_modules_outside_it(self):
+        self.hub.push("main", {"app/main.tf": 'module "m" { source = "../other" }'})
+        self.hub.git("branch", "-f", "topic")
+        self.push({"other/main.tf": bucket("z")})
+        self.assertEqual((2, "fail"), self.step(arguments="app"))
+
+    def test_plans_may_be_missing_after_a_failed_step(self):
+        self.hub.variables["JOB_STATUS"] = "failure"  # act does not pass it to a composite action
+        self.assert_error("An earlier step has failed", plans=".")
+
+    def test_a_mistake_in_one_is_an_error(self):
+        for name, text, words in (("get", "yes", "`get`"), ("fail_on", "all", "fail-on"),
+                                  ("directory", "gone", "`directory`"), ("plans", ".", "no plan"),
+                                  ("arguments", "'", "quote"), ("arguments", "-json", "Markdown"),
+                                  ("arguments", "-help", "has failed")):
+            self.assert_error(words, **{name: text})
+
+    def test_they_reach_the_check_as_text_and_the_token_does_not(self):
+        (self.scratch / "main.py").write_text(
+            "import os, sys; exit('|'.join([*sys.argv, os.getenv('INPUT_TOKEN', 'none')]))")
+        self.step(plans="$(a) b\n::notice::c", get="True", arguments="-var 'a=$HOME; b'\n*")
+        stopped = re.match(r"(?s)::stop-commands::(\w+)\n(.*)\n::\1::\n", self.log)[2]
+        self.assertIn("|-plan=$(a) b\n::notice::c|-get|-var|a=$HOME; b|*|none", stopped)
+        self.assertNotIn("$HOME", self.hub.bodies()[0])
+
+    def test_the_name_of_a_branch_stays_text(self):
+        name = "-$(a);'b\""
+        self.hub.git("update-ref", f"refs/heads/{name}", "main")
+        self.push({}, branch="topic")
+        self.event["pull_request"]["base"]["ref"] = name
+        self.assertEqual((0, "pass"), self.step())
+        self.assertNotIn("fatal", self.log)
+
+    def test_none_is_pasted_into_a_script(self):
+        self.assertNotIn("${{", (ACTION / "action.yml").read_text().partition(" run:")[2])

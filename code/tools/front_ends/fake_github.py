@@ -1,0 +1,183 @@
+"""A stand-in for GitHub on loopback: one private repository, and the comments of pull request 7."""
+from __future__ import annotations
+
+import base64
+import itertools
+import json
+import os
+import shutil
+import subprocess
+import sys
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from typing import Any
+from urllib.parse import parse_qs
+
+ACTION = Path(__file__).resolve().parents[2] / "action"
+TOKEN = "made-up"
+LOGIN = "Basic " + base64.b64encode(f"x-access-token:{TOKEN}".encode()).decode()
+JOB = {"login": "github-actions[bot]", "type": "Bot"}
+
+
+def bucket(name: str) -> str:
+    """Return a stack that loses data when the name changes."""
+    return f'resource "aws_s3_bucket" "a" {{ bucket = "{name}" }}\n'
+
+
+def copy_action(folder: Path, compiled: str) -> None:
+    """Lay the action out beside a main.py that starts the compiled one, which saves seconds."""
+    shutil.copytree(ACTION, folder / "action")
+    (folder / "main.py").write_text(
+        f"#!{sys.executable}\nimport os, sys\n"
+        f"os.execv(sys.executable, [sys.executable, '-S', {compiled!r}, *sys.argv[1:]])\n")
+    (folder / "main.py").chmod(0o755)
+
+
+class GitHub(HTTPServer):
+    """The server, with what authors and actions/checkout do to its repository."""
+
+    def __init__(self, scratch: Path) -> None:
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        self.scratch, self.origin, self.clone = scratch, scratch / "acme/live", scratch / "clone"
+        self.comments: dict[int, dict[str, Any]] = {}
+        self.numbers = itertools.count(1)
+        self.user = JOB  # whose the token is
+        self.is_read_only = False
+        self.faults: dict[str, int] = {}  # the status for the next request with a method
+        self.variables = {"GITHUB_SERVER_URL": self.url, "GITHUB_API_URL": f"{self.url}/api/v3",
+                          "GITHUB_REPOSITORY": "acme/live"}
+        self.environment = {"PATH": os.environ["PATH"], "HOME": str(scratch), "no_proxy": "*",
+                            "GIT_CONFIG_NOSYSTEM": "1"}
+        self.origin.mkdir(parents=True)
+        self.git("init", "-b", "main")
+        threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+
+    def close(self) -> None:
+        """Stop serving."""
+        self.shutdown()
+        self.server_close()
+
+    def git(self, *words: str) -> str:
+        """Run git in the hosted repository."""
+        author = ["-c", "user.name=t", "-c", "user.email=t@example.invalid"]
+        return subprocess.run(["git", *author, *words], cwd=self.origin, env=self.environment,
+                              check=True, capture_output=True, text=True).stdout.strip()
+
+    def push(self, branch: str, texts: dict[str, str]) -> str:
+        """Commit files to a branch, and return the commit."""
+        self.git("checkout", *([] if self.git("branch", "--list", branch) else ["-b"]), branch)
+        for name, text in texts.items():
+            (self.origin / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.origin / name).write_text(text)
+        self.git("add", "-A")
+        self.git("commit", "--allow-empty", "-m", "Next")
+        return self.git("rev-parse", "HEAD")
+
+    def pull_request(self, source: str = "acme/live") -> dict[str, Any]:
+        """Merge the branch "topic" with "main" as the branch "merge", and return the event."""
+        self.git("checkout", "-B", "merge", "main")
+        self.git("merge", "--no-ff", "-m", "Merge", "topic")
+        head = {"ref": "topic", "sha": self.git("rev-parse", "topic"),
+                "repo": {"full_name": source}}
+        base = {"ref": "main", "sha": self.git("rev-list", "--max-parents=0", "main")}  # outdated
+        return {"number": 7, "pull_request": {"number": 7, "head": head, "base": base}}
+
+    def merge_group(self) -> dict[str, Any]:
+        """Rebase the branch "topic" on "main" as the branch "merge", and return the event."""
+        self.git("checkout", "-B", "merge", "topic")
+        self.git("rebase", "main")
+        return {"merge_group": {"base_sha": self.git("rev-parse", "main"),
+                                "head_sha": self.git("rev-parse", "merge")}}
+
+    def check_out(self, branch: str = "merge", depth: int = 1, keeps_login: bool = True) -> None:
+        """Make the job's clone anew. Depth 0 is all history."""
+        shutil.rmtree(self.clone, ignore_errors=True)
+        login = ["-c", f"http.{self.url}/.extraheader=Authorization: {LOGIN}"]
+        self.git(*(["clone", *login] if keeps_login else [*login, "clone"]), "--branch", branch,
+                 *([f"--depth={depth}"] if depth else []), f"{self.url}/acme/live", str(self.clone))
+        self.git("-C", str(self.clone), "checkout", "--detach")
+
+    def add_comment(self, body: str, user: dict[str, str] | None) -> None:
+        """Add a comment. A deleted user is None."""
+        number = next(self.numbers)
+        self.comments[number] = {"id": number, "body": body, "user": user}
+
+    def bodies(self) -> list[str]:
+        """Return the text of each comment."""
+        return [each["body"] for each in self.comments.values()]
+
+
+class Handler(BaseHTTPRequestHandler):
+    """Answers one request of git or of the REST API."""
+
+    server: GitHub
+
+    def log_message(self, format: str, *args: Any) -> None:
+        """Keep quiet."""
+
+    def reply(self, status: int, data: Any = b"", headers: dict[str, str] | None = None) -> None:
+        """Send bytes as they are, and all else as JSON."""
+        self.send_response(status)
+        for name, value in (headers or {}).items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(data if isinstance(data, bytes) else json.dumps(data).encode())
+
+    def answer(self) -> None:
+        """Check the login, and hand the request on."""
+        data = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        path, _, query = self.path.partition("?")
+        is_api = path.startswith("/api/v3/")
+        if self.headers.get_all("Authorization") != [f"Bearer {TOKEN}" if is_api else LOGIN]:
+            self.reply(401)
+        elif not is_api:
+            self.answer_git(path, query, data)
+        elif self.command in self.server.faults:
+            self.reply(self.server.faults.pop(self.command))
+        elif self.server.is_read_only and self.command != "GET":
+            self.reply(403)
+        else:
+            self.answer_api(path.removeprefix("/api/v3").removeprefix("/repos/acme/live/"),
+                            query, json.loads(data or "{}"))
+
+    do_GET = do_POST = do_PATCH = do_DELETE = answer
+
+    def answer_git(self, path: str, query: str, data: bytes) -> None:
+        """Let git's own server answer."""
+        variables = {"GIT_PROJECT_ROOT": str(self.server.scratch), "GIT_HTTP_EXPORT_ALL": "1",
+                     "PATH_INFO": path, "QUERY_STRING": query, "REQUEST_METHOD": self.command,
+                     "CONTENT_TYPE": self.headers.get("Content-Type", ""),
+                     "HTTP_CONTENT_ENCODING": self.headers.get("Content-Encoding", ""),
+                     "GIT_PROTOCOL": self.headers.get("Git-Protocol", "")}
+        done = subprocess.run(["git", "http-backend"], input=data, capture_output=True,
+                              env={**self.server.environment, **variables})
+        self.wfile.write(b"HTTP/1.0 200 OK\r\n" + done.stdout)
+
+    def answer_api(self, path: str, query: str, fields: dict[str, str]) -> None:
+        """Answer the requests that the action makes."""
+        hub, request = self.server, f"{self.command} {path}"
+        route, _, number = request.rpartition("/")
+        if len(fields.get("body", "")) > 65_536:
+            self.reply(422)
+        elif request == "GET /user":
+            self.reply(403 if hub.user["type"] == "Bot" else 200, hub.user)
+        elif request == "GET pulls/7":
+            self.reply(200, {"head": {"sha": hub.git("rev-parse", "topic")}})
+        elif request == "GET issues/7/comments":
+            size, page = (int(parse_qs(query)[name][0]) for name in ("per_page", "page"))
+            rest = list(hub.comments.values())[size * (page - 1):]
+            link = {"Link": f'<?per_page={size}&page={page + 1}>; rel="next"'}
+            self.reply(200, rest[:size], link if rest[size:] else {})
+        elif request == "POST issues/7/comments":
+            hub.add_comment(fields["body"], hub.user)
+            self.reply(201, fields)
+        elif route == "PATCH issues/comments":
+            hub.comments[int(number)].update(fields)
+            self.reply(200, fields)
+        elif route == "DELETE issues/comments":
+            del hub.comments[int(number)]
+            self.reply(204)
+        else:
+            self.reply(404)
