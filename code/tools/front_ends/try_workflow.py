@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Check the jobs for GitHub and GitLab in outputs/docs/ci.md, and run their shell steps.
+"""Run the jobs of outputs/docs/ci.md: GitHub's with act and fake_github.py, and the script of GitLab's.
 
-It needs tofu, terragrunt, actionlint, jq and check-jsonschema on PATH. The last brings GitLab's schema along.
+It needs act, tofu, terragrunt, actionlint, jq and check-jsonschema on PATH, and no Docker.
 
-A script stands in for gh. It keeps the comments in a file, in the form that GitHub's API has them.
+act copies a prepared clone in place of actions/checkout. The steps that install tofu and minigraph do nothing.
 """
 from __future__ import annotations
 
@@ -16,35 +16,28 @@ import tempfile
 import unittest
 from pathlib import Path
 
-CODE = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(CODE))
+from fake_github import ACTION, TOKEN, GitHub, bucket, copy_action
+
+CODE = ACTION.parent
+sys.path[:0] = [str(CODE), str(CODE / "tools" / "recorded_cases")]
+import cases  # noqa: E402
 import main  # noqa: E402
 
 MANUAL = (CODE.parent / "outputs" / "docs" / "ci.md").read_text()
-SHORT_WORKFLOW, WORKFLOW, PLANNING_WORKFLOW = re.findall(r"(?s)```yaml\n(on: .*?)```", MANUAL)
+WORKFLOW, PLANNING_WORKFLOW, MATRIX_WORKFLOW = re.findall(r"(?s)```yaml\n(on: .*?)```", MANUAL)
+TWO_USES = WORKFLOW.rpartition("      - uses")[0] + re.findall(r"(?s)```yaml\n( +- uses: OWNER.*?)```", MANUAL)[0]
 GITLAB_JOB = re.findall(r"(?s)```yaml\n(minigraph:\n.*?)```", MANUAL)[0]
 TERRAGRUNT_LINES = re.findall(r"(?s)```text\n(terragrunt .*?)```", MANUAL)[0]
-STAND_IN = """
-import json, os, subprocess, sys
-from pathlib import Path
-words, file = sys.argv[1:], Path(os.environ["COMMENTS"])
-comments = json.loads(file.read_text())
-path = next(word for word in words if word.startswith("repos/acme/live/issues/"))
-if "--jq" in words:
-    sys.exit(subprocess.run(["jq", "-r", words[words.index("--jq") + 1]], input=file.read_bytes()).returncode)
-if os.environ.get("IS_FORK"):
-    sys.exit("gh: Resource not accessible by integration (HTTP 403)")
-body = Path(words[words.index("-F") + 1].removeprefix("body=@")).read_text()
-if "PATCH" in words:
-    comments[int(path.rpartition("/comments/")[2])]["body"] = body
-else:
-    comments.append({"id": len(comments), "user": {"type": "Bot"}, "body": body})
-file.write_text(json.dumps(comments))
+TERRAGRUNT_IN_CACHE = re.findall(r"`(terragrunt run .*?)`", MANUAL)[0]
+NO_SETUP = "{name: none, inputs: {tofu_wrapper: {}}, runs: {using: composite, steps: [{run: 'true', shell: bash}]}}"
+SHOW_OUTPUTS = """\
+        id: minigraph
+      - if: always()
+        env:
+          VERDICT: ${{ steps.minigraph.outputs.verdict }}
+          REPORT: ${{ steps.minigraph.outputs.report }}
+        run: echo "outputs $VERDICT $(head -n 1 "$REPORT")"
 """
-
-
-def bucket(name):
-    return f'resource "aws_s3_bucket" "a" {{ bucket = "{name}" }}\n'
 
 
 def store(trigger):
@@ -53,153 +46,167 @@ def store(trigger):
 
 
 class Runner(unittest.TestCase):
-    """A clone in which the steps of a workflow run."""
-
-    workflow = WORKFLOW
+    """A repository on the stand-in, and a machine that runs its jobs."""
 
     def setUp(self):
         holder = tempfile.TemporaryDirectory()
         self.addCleanup(holder.cleanup)
         self.scratch = Path(holder.name)
-        self.clone = self.scratch / "clone"
-        self.clone.mkdir()
-        program = f"import sys\nsys.path[0] = {str(CODE)!r}\nimport main\nmain.command()"
-        for name, text in (("gh", STAND_IN), ("minigraph", program)):
-            (self.scratch / name).write_text(f"#!{sys.executable}\n{text}")
+        self.hub = GitHub(self.scratch)
+        self.addCleanup(self.hub.close)
+        copy_action(self.scratch / "ours/code", cases.compiled(CODE / "main.py"))
+        for name, text in (("setup/action.yml", NO_SETUP), ("bin/pipx", "#!/bin/sh\n")):
+            (self.scratch / name).parent.mkdir()
+            (self.scratch / name).write_text(text)
             (self.scratch / name).chmod(0o755)
-        (self.scratch / "comments").write_text(json.dumps([{"id": 0, "user": {"type": "User"}, "body": "<!-- minigraph -->"}]))
+        (self.scratch / "bin/minigraph").symlink_to(self.scratch / "ours/code/main.py")
+        (self.scratch / "bin/python3").symlink_to(sys.executable)
+        self.environment = {**self.hub.environment, "PATH": f"{self.scratch}/bin:{os.environ['PATH']}",
+                            "ACT_DISABLE_VERSION_CHECK": "1", "CHECKPOINT_DISABLE": "1", "TG_TF_PATH": "tofu"}
 
-    def commit(self, texts):
-        for name, text in texts.items():
-            (self.clone / name).parent.mkdir(exist_ok=True)
-            (self.clone / name).write_text(text)
-        subprocess.run("git init -q && git add -A && git -c user.name=t -c user.email=t@example.invalid commit -qm next"
-                       " && (git rev-parse -q --verify origin/main || git update-ref refs/remotes/origin/main HEAD)",
-                       shell=True, cwd=self.clone, check=True, capture_output=True)
+    def act(self, workflow, event, status):
+        """Run a workflow in the checkout that it asks for. Its first failing step must end with this status."""
+        self.hub.check_out(depth=0 if "fetch-depth: 0" in workflow else 1)
+        (self.scratch / "workflow.yml").write_text(workflow)
+        (self.scratch / "event.json").write_text(json.dumps(event))
+        done = subprocess.run(
+            ["act", "merge_group" if "merge_group" in event else "pull_request", "--json", "-s", f"GITHUB_TOKEN={TOKEN}",
+             "-W", self.scratch / "workflow.yml", "-e", self.scratch / "event.json", "-P", "ubuntu-latest=-self-hosted",
+             "--no-cache-server", "--container-daemon-socket", "-", "--action-offline-mode",
+             f"--local-repository=OWNER/minigraph@COMMIT={self.scratch}/ours",
+             f"--local-repository=opentofu/setup-opentofu@v2={self.scratch}/setup",
+             *(f"--env={name}={value}" for name, value in self.hub.variables.items())],
+            cwd=self.hub.clone, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        records = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
+        self.log = "\n".join(each["msg"].rstrip() for each in records) + done.stderr
+        self.summary = "".join(each["content"] for each in records if each.get("command") == "summary")
+        first = re.search(r"exit status (\d+)", self.log)
+        self.assertEqual((status, bool(status)), (int(first[1]) if first else 0, bool(done.returncode)), self.log)
 
-    def step(self, name, **more):
-        """Run a step as GitHub does, and return how it ended."""
-        jobs = main.FUNCTIONS["yamldecode"].run(self.workflow)["jobs"]
-        steps = [step for job in jobs.values() for step in job["steps"]]
-        step = next(each for each in steps if name in (each.get("name"), each.get("id"), *each.get("env", ())))
-        return self.shell(step["run"], **more)
+    def push(self, texts, status, workflow=WORKFLOW):
+        self.hub.push("topic", texts)
+        self.act(workflow, self.hub.pull_request(), status)
 
-    def shell(self, script, **more):
-        files = {each: str(self.scratch / each.lower()) for each in ("COMMENTS", "GITHUB_OUTPUT", "GITHUB_STEP_SUMMARY")}
-        environment = {**os.environ, **files, "PATH": f"{self.scratch}:{os.environ['PATH']}", "RUNNER_TEMP": str(self.scratch),
-                       "GITHUB_BASE_REF": "main", "GITHUB_REPOSITORY": "acme/live", "NUMBER": "7", **more}
-        return subprocess.run(["bash", "-e", "-c", script], cwd=self.clone, env=environment, capture_output=True, text=True)
+    def shell(self, script, status=0, **more):
+        """Run a script in the hosted repository itself."""
+        done = subprocess.run(["sh", "-ec", script], cwd=self.hub.origin, capture_output=True, text=True,
+                              env={**self.environment, "RUNNER_TEMP": str(self.scratch), **more})
+        self.assertEqual(status, done.returncode, done.stdout + done.stderr)
 
-    def comments(self):
-        return [each["body"] for each in json.loads((self.scratch / "comments").read_text())[1:]]
+    def comment(self):
+        only, = self.hub.bodies()
+        return only
 
 
-class TheWorkflow(Runner):
+class TheSchemas(unittest.TestCase):
 
-    def batches(self):
-        self.assertEqual(0, self.step("order").returncode)
-        return [each["stacks"] for each in json.loads((self.scratch / "github_output").read_text().rpartition("batches=")[2])]
+    def accepts(self, command, text):
+        done = subprocess.run([*command.split(), "-"], input=text, text=True, capture_output=True)
+        self.assertEqual(0, done.returncode, done.stdout + done.stderr)
 
-    def test_actionlint_accepts_all(self):
-        for text in (SHORT_WORKFLOW, WORKFLOW, PLANNING_WORKFLOW):
-            linted = subprocess.run(["actionlint", "-"], input=text, text=True, capture_output=True)
-            self.assertEqual((0, ""), (linted.returncode, linted.stdout))
+    def test_actionlint_accepts_the_workflows(self):
+        for text in (WORKFLOW, TWO_USES, PLANNING_WORKFLOW, MATRIX_WORKFLOW):
+            self.accepts("actionlint", text)
 
-    def test_in_a_merge_queue_it_compares_with_the_parent_and_writes_no_comment(self):
-        for name in "ab":
-            self.commit({"main.tf": bucket(name)})
-        queue = {"QUEUED_ON": "HEAD~1", "GITHUB_BASE_REF": "", "NUMBER": ""}
-        self.assertEqual([2, 0], [self.step(each, **queue).returncode for each in ("Review", "Report")])
-        self.assertEqual([], self.comments())
+    def test_the_action_and_the_job_for_gitlab_fit_theirs(self):
+        for schema, text in (("github-actions", (ACTION / "action.yml").read_text()), ("gitlab-ci", GITLAB_JOB)):
+            self.accepts(f"check-jsonschema --default-filetype yaml --builtin-schema vendor.{schema}", text)
 
-    def test_it_fails_for_a_loss_and_keeps_one_comment_up_to_date(self):
-        self.commit({"main.tf": bucket("a")})
-        for name, status, words in (("b", 2, "loses data"), ("a", 0, "This change passes")):
-            self.commit({"main.tf": bucket(name)})
-            self.assertEqual([status, 0], [self.step(each).returncode for each in ("Review", "Report")])
-            comment, = self.comments()
-            self.assertIn(words, comment)
 
-    def test_where_it_may_not_comment_it_still_writes_the_summary_even_of_an_error(self):
-        self.commit({"main.tf": bucket("a"), ".minigraph.hcl": "skip = 1"})
-        self.assertEqual([1, 0], [self.step(each, IS_FORK="1").returncode for each in ("Review", "Report")])
-        self.assertIn("has failed", (self.scratch / "github_step_summary").read_text())
-        self.assertEqual([], self.comments())
+class TheActionInAShallowClone(Runner):
 
-    def test_it_passes_in_a_repository_without_a_stack(self):
-        for text in "ab":
-            self.commit({"README.md": text})
-        self.assertEqual([0, 0], [self.step(each).returncode for each in ("Review", "Report")])
-        self.assertEqual([], self.batches())
+    def setUp(self):
+        super().setUp()
+        self.hub.push("main", {"network/main.tf": bucket("n"), "data/main.tf": bucket("a")})
 
-    def test_the_job_for_gitlab_fits_its_schema_and_fails_for_a_loss(self):
-        (self.scratch / "job.yml").write_text(GITLAB_JOB)
-        checked = subprocess.run(["check-jsonschema", "--builtin-schema", "vendor.gitlab-ci", self.scratch / "job.yml"],
-                                 text=True, capture_output=True)
-        self.assertEqual(0, checked.returncode, checked.stdout)
-        script = "\n".join(main.FUNCTIONS["yamldecode"].run(GITLAB_JOB)["minigraph"]["script"][1:])
-        environment = {**os.environ, "PATH": f"{self.scratch}:{os.environ['PATH']}", "CI_DEFAULT_BRANCH": "trunk"}
-        self.commit({"main.tf": bucket("a")})
-        subprocess.run("git branch trunk && git remote add origin .", shell=True, cwd=self.clone, check=True)
-        for name, status in (("b", 2), ("a", 0)):
-            self.commit({"main.tf": bucket(name)})
-            for of_request in ({}, {"CI_MERGE_REQUEST_DIFF_BASE_SHA": "origin/main"}):
-                self.assertEqual(status, subprocess.run(["sh", "-ec", script], cwd=self.clone, capture_output=True,
-                                                        env={**environment, **of_request}).returncode)
+    def test_each_push_brings_the_comment_the_summary_and_the_outputs_up_to_date(self):
+        for texts, status, verdict, words in (({"data/main.tf": bucket("b")}, 2, "fail", "loses data"),
+                                              ({"data/main.tf": bucket("a")}, 0, "pass", "This change passes"),
+                                              ({".minigraph.hcl": "skip = 1"}, 1, "error", "has failed")):
+            self.push(texts, status, WORKFLOW + SHOW_OUTPUTS)
+            self.assertIn(words, self.comment())
+            self.assertIn(words, self.summary)
+            self.assertRegex(self.log, f"outputs {verdict} ### .*{words}")
+
+    def test_the_pull_request_that_adds_it_passes_with_the_real_main_py(self):
+        (self.scratch / "ours/code/main.py").write_bytes((CODE / "main.py").read_bytes())
+        self.push({".github/workflows/minigraph.yml": WORKFLOW}, 0)
+
+    def test_a_fork_gets_the_summary(self):
+        self.hub.is_read_only = True
+        self.hub.push("topic", {"data/main.tf": bucket("b")})
+        self.act(WORKFLOW, self.hub.pull_request("ann/live"), 2)
+        self.assertRegex(self.summary, "(?s)loses data.*A fork cannot comment")
+
+    def test_a_merge_queue_is_blamed_only_for_its_own_change_and_gets_no_comment(self):
+        self.hub.push("topic", {"data/main.tf": bucket("b")})
+        self.hub.push("main", {"network/main.tf": bucket("m")})
+        self.act(WORKFLOW, self.hub.merge_group(), 2)
+        self.assertEqual(({"data"}, []), ({*re.findall(r"(\w+)/main.tf", self.summary)}, self.hub.bodies()))
+
+    def test_two_uses_keep_a_comment_each(self):
+        for name, status, signs in (("n", 0, "🟢🟢"), ("m", 2, "🔴🟢")):
+            self.push({"network/main.tf": bucket(name)}, status, TWO_USES)
+            self.assertEqual([*signs], re.findall("(?m)^### (.)", "".join(self.hub.bodies())))
+
+
+class TheOtherJobs(Runner):
+
+    def test_they_pass_in_a_repository_without_a_stack(self):
+        self.hub.push("main", {"README.md": "old"})
+        for workflow in (WORKFLOW, MATRIX_WORKFLOW):
+            self.push({"README.md": "new"}, 0, workflow)
+        self.assertIn("batches=[]", self.log)
 
     def test_a_stack_at_the_top_gets_a_job_if_it_is_touched(self):
-        self.commit({"main.tf": bucket("a")})
-        self.assertEqual([], self.batches())
-        self.commit({"main.tf": bucket("b")})
-        self.assertEqual([["."]], self.batches())
+        self.hub.push("main", {"main.tf": bucket("a")})
+        self.push({"main.tf": bucket("b")}, 0, MATRIX_WORKFLOW)
+        self.assertIn("Plan . here.", self.log)
 
     def test_many_stacks_share_the_jobs_of_one_matrix(self):
         names = [f"stack {number:03}" for number in range(300)]
-        for text in "ab":
-            self.commit({f"{name}/main.tf": bucket(text) for name in names})
-        batches = self.batches()
+        for branch in ("main", "topic"):
+            self.hub.push(branch, {f"{name}/main.tf": bucket(branch) for name in names})
+        self.act(MATRIX_WORKFLOW.partition("  each:")[0], self.hub.merge_group(), 0)
+        batches = [each["stacks"] for each in json.loads(re.search(r"batches=(\[.*)", self.log)[1])]
         self.assertEqual((names, 150), (sum(batches, []), len(batches)))
-        planned = self.step("STACKS", STACKS=json.dumps(batches[0]))
-        self.assertEqual("Plan stack 000 here.\nPlan stack 001 here.\n", planned.stdout)
+
+    def test_the_job_for_gitlab_fails_for_a_loss(self):
+        script = "\n".join(main.FUNCTIONS["yamldecode"].run(GITLAB_JOB)["minigraph"]["script"][1:])
+        base = self.hub.push("trunk", {"main.tf": bucket("a")})
+        self.hub.git("remote", "add", "origin", ".")
+        for name, status in (("b", 2), ("a", 0)):
+            self.hub.push("topic", {"main.tf": bucket(name)})
+            for of_request in ({}, {"CI_MERGE_REQUEST_DIFF_BASE_SHA": base}):
+                self.shell(script, status, CI_DEFAULT_BRANCH="trunk", **of_request)
 
 
-class TheWorkflowWithPlans(Runner):
-
-    workflow = PLANNING_WORKFLOW
+class TheJobsWithPlans(Runner):
 
     def begin(self, texts, apply):
-        self.commit({".minigraph.hcl": 'types = "terraform_data | data"\n', ".gitignore": ".terra*\n*.tfstate*\n", **texts})
-        applied = self.shell(apply, TF_VAR_stage="prod", TG_TF_PATH="tofu")
-        self.assertEqual(0, applied.returncode, applied.stderr)
+        """Apply the base. Its states are committed, so that each checkout has them."""
+        self.hub.push("main", {".minigraph.hcl": 'types = "terraform_data | data"\n', ".gitignore": ".terra*\n", **texts})
+        self.shell(apply)
+        self.hub.git("update-ref", "refs/remotes/origin/main", self.hub.push("main", {}))
 
-    def job(self):
-        """Return the exit codes of the steps. Only the plan is told the stage."""
-        return [self.step("Plan", TF_VAR_stage="prod").returncode, self.step("Review").returncode, self.step("Report").returncode]
+    def begin_with_two_environments(self):
+        self.begin({"main.tf": store("var.stage"), "dev.tfvars": 'stage = "dev"', "prod.tfvars": 'stage = "prod"'},
+                   "for name in dev prod; do tofu workspace new $name; tofu apply -auto-approve -var-file=$name.tfvars; done")
 
-    def test_the_plans_of_the_affected_stacks_end_a_risk_or_show_a_loss_in_one_comment(self):
-        self.begin({f"{name}/main.tf": store("var.stage") for name in ("app", "my data", "idle")},
-                   'for stack in */; do tofu -chdir="$stack" apply -auto-approve; done')
-        self.commit({"app/main.tf": store("lower(var.stage)")})
-        self.assertEqual(3, self.step("Review").returncode)
-        for function, status, words in (("lower", 0, "This change passes"), ("upper", 2, "loses data")):
-            self.commit({"my data/main.tf": store(f"{function}(var.stage)")})
-            self.assertEqual([0, status, 0], self.job(), self.comments())
-            comment, = self.comments()
-            self.assertIn(words, comment)
-            self.assertEqual({"plan"}, set(re.findall(r"\| (plan|forecast) \|", comment)))
-        self.assertEqual(["app", "my data"], sorted(os.listdir(self.scratch / "plans")))
-
-    def test_it_passes_without_an_affected_stack_and_plans_one_at_the_top(self):
-        self.begin({"main.tf": store("var.stage")}, "tofu apply -auto-approve")
-        for texts in ({"README.md": "new"}, {"main.tf": store("lower(var.stage)")}):
-            self.commit(texts)
-            self.assertEqual([0, 0, 0], self.job(), self.comments())
+    def test_plans_side_by_side_pass_or_show_a_loss_that_only_the_state_knows(self):
+        self.begin_with_two_environments()
+        self.push({"main.tf": store("lower(var.stage)")}, 0, PLANNING_WORKFLOW)
+        self.assertEqual({"plan"}, {*re.findall(r"\| (plan|forecast) \|", self.comment())}, self.comment())
+        self.shell("git checkout main; TF_WORKSPACE=prod tofu taint terraform_data.store")
+        self.hub.push("main", {})
+        self.push({}, 2, PLANNING_WORKFLOW)
+        self.assertRegex(self.comment(), r"prod \| plan .*🔴.*\n.*dev \| plan .*🟢")
 
     def test_a_failed_plan_fails_the_job_and_the_comment_says_so(self):
-        self.commit({"README.md": "old"})
-        self.commit({"app/main.tf": store("var.stage"), "web/main.tf": 'resource "terraform_data" "a" {}'})
-        self.assertEqual([1, 0], [self.step(each).returncode for each in ("Plan", "Report")])
-        self.assertIn("has failed", self.comments()[0])
+        self.begin_with_two_environments()
+        self.hub.push("main", {"terraform.tfstate.d/prod/terraform.tfstate": "damaged"})
+        self.push({"main.tf": store("lower(var.stage)")}, 1, PLANNING_WORKFLOW)
+        self.assertIn("has failed", self.comment())
 
     def test_the_lines_for_terragrunt_end_a_risk_or_show_a_loss(self):
         unit = """terraform { source = "../store" }
@@ -212,12 +219,33 @@ class TheWorkflowWithPlans(Runner):
         """
         self.begin({"store/main.tf": store("var.stage"), "app/terragrunt.hcl": unit, "web/terragrunt.hcl": unit},
                    "terragrunt run --all --non-interactive -- apply")
+        review = "minigraph review -since=origin/main... -fail-on=risk"
         for function, status in (("lower", 0), ("upper", 2)):
-            self.commit({"store/main.tf": store(f"{function}(var.stage)")})
-            self.assertEqual(3, self.shell("minigraph review -since=origin/main... -fail-on=risk").returncode)
-            done = self.shell(TERRAGRUNT_LINES, TG_TF_PATH="tofu")
-            self.assertEqual(status, done.returncode, done.stdout + done.stderr)
+            self.hub.push("topic", {"store/main.tf": store(f"{function}(var.stage)")})
+            self.shell(review, 3)
+            self.shell(TERRAGRUNT_LINES, status)
+            self.shell(f"{TERRAGRUNT_IN_CACHE}\n{review} -plan=.", status)
+
+    def test_with_a_git_filter_terragrunt_lays_out_its_plans_from_the_root(self):
+        self.begin({}, "true")
+        self.hub.push("topic", {"live/app/main.tf": store("var.stage"), "live/app/terragrunt.hcl": 'inputs = { stage = "prod" }'})
+        plan, review = TERRAGRUNT_LINES.replace("--all", "--all --filter '[origin/main...HEAD]'").splitlines()
+        self.shell(f"(cd live; {plan})\n{review}")
+        self.assertTrue((self.scratch / "plans/live/app/tfplan.tfplan").exists())
+
+
+def leave_the_network():
+    """Start anew with nothing but loopback, where the system allows that."""
+    inside = "unshare --map-root-user --net sh -c 'ip link set lo up && exec \"$@\"' sh"
+    if os.environ.get("MINIGRAPH_OFFLINE"):
+        return
+    if subprocess.run(f"{inside} true", shell=True, capture_output=True).returncode:
+        print("There is no network namespace, so only its options keep act offline.")
+        return
+    os.environ["MINIGRAPH_OFFLINE"] = "1"
+    os.execvp("sh", ["sh", "-c", f'exec {inside} "$@"', "sh", sys.executable, *sys.argv])
 
 
 if __name__ == "__main__":
+    leave_the_network()
     unittest.main()
