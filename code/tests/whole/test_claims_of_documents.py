@@ -142,7 +142,7 @@ class TheRules(Committed):
                 self.check(rule, section)
 
     def test_every_rule_and_every_kind_of_risk_is_described(self) -> None:
-        self.assertCountEqual(main.RULES_TOLD, RULES)
+        self.assertCountEqual(main.FINDING_RULES, RULES)
         page = (OUTPUTS / "docs" / "forecast.md").read_text(encoding="utf-8")
         self.assertEqual([], [kind for kind in main.OpenKind if f"| `{kind.value}` |" not in page])
 

@@ -389,6 +389,13 @@ class Additions(unittest.TestCase):
             self.assertEqual("Yes, directly:\napp\n  | data.terraform_remote_state.n.subpath = net (app/main.tf:5)\nnet\n",
                              self.said(name, "why", "app", "net"))
 
+    def test_a_rule_with_a_new_name_is_described_and_can_be_disabled(self) -> None:
+        with support.temporary_directory() as name:
+            support.write(name, "main.tf", 'resource "aws_ses_domain_identity_verification" "a" {}\n')
+            self.assertIn("only waits. See rules.md#unused-wait", self.said(name, "review", "-format=sarif"))
+            support.write(name, ".minigraph.hcl", 'rule "unused-wait" { enabled = false }\n')
+            self.assertIn('"findings": []', self.said(name, "review", "-json"))
+
     def test_the_new_rule_finds_its_pair(self) -> None:
         with support.temporary_directory() as name:
             support.write(name, "main.tf", 'resource "aws_efs_file_system" "a" {}\nresource "aws_efs_mount_target" "a" {\n'

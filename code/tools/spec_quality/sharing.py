@@ -68,7 +68,7 @@ def switched_off() -> Iterator[None]:
                 (main.WayBack, "changes_behind", main.WayBack.changes_behind.__wrapped__),
                 (main.Scales, "weigh_together", lambda *_: None),
                 (main.Snapshot, "load_once", main.Snapshot.load),
-                (main, "SLOW_LOOKS", {}),
+                (main, "FINDING_RULES", {name: rule._replace(slow_looks=()) for name, rule in main.FINDING_RULES.items()}),
                 (main, "trials_of", lambda _: {}),
                 (main, "values_without_objects", lambda _: set()),
                 (main, "collection_symbol", main.value_symbol),
