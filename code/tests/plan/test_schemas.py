@@ -4,9 +4,12 @@ from __future__ import annotations
 import unittest
 from decimal import Decimal
 from typing import Any
+from unittest import mock
 
 import main
 from main import UNKNOWN, Map, SetValue
+
+FOUR = {name: main.SCHEMAS[name] for name in ("local_file", "random_pet", "terraform_data", "time_sleep")}
 
 
 def converted(type_name: str, **body: Any) -> dict[str, Any]:
@@ -49,13 +52,29 @@ class Schemas(unittest.TestCase):
         self.assertEqual(schema.force_new, set(schema.arguments))
 
     def test_the_sources_are_those_of_the_registry_and_one_is_built_in(self) -> None:
-        self.assertEqual({name: schema.source for name, schema in main.SCHEMAS.items()}, {
+        self.assertEqual({name: schema.source for name, schema in FOUR.items()}, {
             "local_file": "hashicorp/local", "random_pet": "hashicorp/random", "terraform_data": "",
             "time_sleep": "hashicorp/time"})
 
     def test_only_sensitive_content_is_sensitive_by_itself(self) -> None:
-        self.assertEqual({name: schema.sensitive for name, schema in main.SCHEMAS.items() if schema.sensitive},
+        self.assertEqual({name: schema.sensitive for name, schema in FOUR.items() if schema.sensitive},
                          {"local_file": {"sensitive_content"}})
+
+
+@mock.patch.dict(main.SCHEMAS, x_switch=main.Schema({"on": False}, set(), set(), set(), kinds={"on": "bool"}))
+class ABooleanArgument(unittest.TestCase):
+    """None of the four types has one, but a new type may."""
+
+    def test_it_takes_a_bool_its_spellings_and_an_unknown_value(self) -> None:
+        for given, expected in ((True, True), ("true", True), ("0", False), (None, False), (UNKNOWN, UNKNOWN)):
+            self.assertIs(expected, converted("x_switch", on=given)["on"])
+
+    def test_it_takes_nothing_else(self) -> None:
+        for given in ("yes", 1, [True], {}):
+            self.assertEqual(wrong_type("on", "a bool is required."), refused("x_switch", on=given))
+
+    def test_it_is_a_bool_while_it_is_unknown(self) -> None:
+        self.assertIs(main.BOOL, main.unknown_object("x_switch")["on"].sample)
 
 
 class Defaults(unittest.TestCase):

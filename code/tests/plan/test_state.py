@@ -173,7 +173,7 @@ class Foreign(unittest.TestCase):
     ENTRIES: list[dict[str, Any]] = [
         {"mode": "data", "type": "http", "name": "d", "provider": "p", "instances": [{"attributes": {"n": 1}}]},
         {"mode": "managed", "type": "aws_vpc", "name": "v", "provider": "p", "instances": [{"identity": {"x": None}}]},
-        {"mode": "managed", "type": "null_resource", "name": "many", "provider": BUILTIN,
+        {"mode": "managed", "type": "other_thing", "name": "many", "provider": BUILTIN,
          "instances": [{"index_key": 0, "attributes": {}}, {"index_key": "k", "attributes": {}}]},
         {"module": "module.m", "mode": "managed", "type": "aws_vpc", "name": "a", "provider": "p", "instances": []}]
 

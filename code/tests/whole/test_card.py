@@ -54,7 +54,7 @@ class TheProgram(InStack):
         stages = {"load_config", "reference_target", "config_graph", "find_cycle", "plan_resource", "with_unknown_computed",
                   "apply_graph", "walk"}
         self.assertEqual(set(), stages - {getattr(node, "name", "") for node in tree.body})
-        self.assertEqual(["local_file", "random_pet", "terraform_data", "time_sleep"], sorted(main.PROVIDERS))
+        self.assertLessEqual({"local_file", "random_pet", "terraform_data", "time_sleep"}, set(main.PROVIDERS))
 
     def test_a_copy_of_it_runs_the_six_commands_with_nothing_but_the_standard_library(self):
         shutil.copy(CODE / "main.py", self.directory)

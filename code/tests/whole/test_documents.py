@@ -357,7 +357,7 @@ class Additions(unittest.TestCase):
         cls.addClassCleanup(holder.cleanup)
         source = (CODE / "main.py").read_text(encoding="utf-8")
         for block in blocks(GUIDE.read_text(encoding="utf-8")):
-            if block.language == "python":
+            if block.language == "python" and block.text not in source:  # as it is for who follows the guide
                 line = next(line for line in source.split("\n") if re.match(rf"{block.name}\b.* = [\[{{]", line))
                 before, after = ("", block.text) if block.text.startswith(" ") else (block.text, "")
                 source = source.replace(f"{line}\n", f"{before}{line}\n{after}")
