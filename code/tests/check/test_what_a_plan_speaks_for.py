@@ -223,3 +223,8 @@ class AnEditIsMetWhereAPlannedRunTakesItsBranch(Planning):
                 choice = form.replace("TAKEN", "«var.owner¦lower(var.owner)»").replace("OTHER", other)
                 self.edit(f'"${{{choice}}}-${{var.stage}}"', files={"app/dev.tfvars": 'stage = "dev"'})
                 self.assertEqual(verdict, self.with_plans(dev=shown())["verdict"], choice)
+
+    def test_and_so_does_an_edit_in_that_branch_which_only_other_values_feel(self):
+        for edit in ('replace(var.stage, "prod", "«prd¦live»")', "substr(var.stage, 0, «4¦3»)", '«var.stage¦"dev"»'):
+            self.edit(f'"${{var.owner}}-${{var.owner != "" ? {edit} : ""}}"', files={})
+            self.assertEqual("risk", self.with_plans(dev=shown())["verdict"], edit)
