@@ -10,7 +10,7 @@ import shutil
 import zipfile
 from unittest import mock
 
-from check.test_plans_as_evidence import Planning, shown
+from check.test_plans_as_evidence import ENVIRONMENTS, Planning, shown
 from support import main, unwrapped
 
 LOSS = json.dumps(shown("prod", "b")).encode()
@@ -105,6 +105,30 @@ class APlanIsTakenWhereItLies(Planning):
         self.edit()
         self.assertEqual(["prod"], [*self.settled({"app/dev.tfplan": shown(), "app/prod.tfplan": shown("prod")},
                                                   "-environment=prod")])
+
+    def test_but_it_leaves_out_no_plan_whose_variable_names_the_chosen_environment(self):
+        self.edit()
+        self.files({"plan-dev-portal/a.json": shown("prod", "b"), "plan-dev/a.json": shown()})
+        self.assertEqual(2, self.reviewed({}, "-plan=.", "-environment=prod")[0])
+
+    def test_its_values_overrule_its_name_only_if_another_run_sets_them(self):
+        self.edit()
+        self.assertEqual({"prod": "app/dev.json"}, self.settled({"app/dev.json": shown("prod")}))
+
+    def test_a_twin_stack_that_sets_none_does_not_get_it(self):
+        self.edit(files={})
+        stack = self.text("app/main.tf").replace("lower(var.owner)", "«var.owner¦lower(var.owner)»")
+        self.edit(files={"app/main.tf": "", "dev/main.tf": stack, "prod/main.tf": stack, "dev/terraform.tfvars": 'stage = "dev"'})
+        self.assertEqual({}, self.settled({"plan-dev/a.json": shown("pr12")}))
+
+    def test_a_log_a_copy_and_the_files_of_the_repository_are_no_further_plans(self):
+        self.edit(files={**ENVIRONMENTS, "policy/prod.json": json.dumps(shown("prod")), "mock-tfplan.json": "{}"})
+        log = "No changes. Your infrastructure matches the configuration."
+        with zipfile.ZipFile(self.path("backup-plan.zip"), "w") as archive:
+            archive.writestr("index.py", "pass")
+        files = {"app/dev.tfplan": shown(), "app/dev.plan.log": log, "logs/plan-dev.txt": log, "app/plan_stderr.txt": "",
+                 "a/.terragrunt-cache/b/c/app/dev.tfplan": shown()}
+        self.assertEqual({"dev": "app/dev.tfplan"}, self.settled(files))
 
     def test_each_that_fits_several_runs_is_named_and_its_loss_counts(self):
         self.edit(files={f"app/{name}.tfvars": 'stage = "dev"' for name in ("dev", "prod")})
