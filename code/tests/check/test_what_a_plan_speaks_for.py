@@ -43,6 +43,13 @@ class ItsSilenceHoldsInItsOwnEnvironment(Planning):
         self.assertEqual("pass", self.again()["verdict"])
         self.assertEqual("pass", self.verdict(ROOT_MODULE, {".minigraph.hcl": block('environment "dev"', 'stacks = ["app"]')}))
 
+    def test_an_empty_local_backend_is_one_state_unless_the_plan_is_named_for_an_environment(self):
+        for kind, name, verdict in (("local", "plan", "pass"), ("local", "dev", "risk"), ("s3", "plan", "risk")):
+            self.verdict(ROOT_MODULE.replace("s3", kind) + f"# {name}\n", VALUES)
+            self.put()
+            self.files({f"plans/app/{name}.json": shown()})
+            self.assertEqual(verdict, self.again()["verdict"], (kind, name))
+
     def test_a_deleted_module_is_such_a_loss_without_being_downloaded(self):
         self.edit(NAME, "«" + block('module "m"', 'source = "a/b/c"') + "¦»", {})
         self.assertEqual("risk", self.with_plans(dev=shown())["verdict"])
