@@ -196,7 +196,8 @@ class ItsRowShowsThePlan(Planning):
     def test_what_only_other_values_lose_has_a_row_of_its_own(self):
         self.edit('"${var.owner}-${var.stage == "prod" ? "«prod¦b»" : "dev"}"', files={})
         self.put(dev=shown())
-        self.assertRegex(self.report(), r"risk forecast app \(others\).* pass plan app \(dev\): 0 to add, 0 to change, 0 to destroy")
+        self.assertRegex(self.report(),
+                         r"risk forecast app \(others\).* pass plan app \(dev\): 0 to add, 0 to change, 0 to destroy")
 
     def test_a_guessed_environment_is_in_no_total(self):
         stack = ROOT_MODULE + block('variable "stage"', 'default = "qa"') + block('variable "owner"')
