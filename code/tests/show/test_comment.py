@@ -21,6 +21,18 @@ class Comment(Committed):
         return self.comment(*sides).partition("<details>")[0].replace(f"{self.directory}/", "")
 
 
+class ACountThatKeepsABucketInOneEnvironment(Comment):
+
+    def setUp(self):
+        super().setUp()
+        stack = ROOT_MODULE + BUCKET
+        self.told = self.above_the_fold({"main.tf": stack, "test.tfvars": 'name = "a"', "prod.tfvars": 'name = "b"'},
+                                        {"main.tf": stack.replace("bucket =", 'count = var.name == "a" ? 1 : 0\nbucket =')})
+
+    def test_the_untold_doubt_about_the_other_colours_no_row(self):
+        self.assertEqual(["| prod | 0 | 0 | **1** | 🔴 |"], re.findall(r"(?m)^\| (?:test|prod).*", self.told))
+
+
 class OneParagraphForEachCause(Comment):
     ZONE = (block("azurerm_resource_group.g", 'name = "a"', 'location = "x"')
             + block("azurerm_dns_zone.z", 'name = "z"', "resource_group_name = azurerm_resource_group.g.name"))
