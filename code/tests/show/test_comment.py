@@ -29,6 +29,9 @@ class ACountThatKeepsABucketInOneEnvironment(Comment):
         self.told = self.above_the_fold({"main.tf": stack, "test.tfvars": 'name = "a"', "prod.tfvars": 'name = "b"'},
                                         {"main.tf": stack.replace("bucket =", 'count = var.name == "a" ? 1 : 0\nbucket =')})
 
+    def test_state_rm_gets_the_address_that_the_state_still_has(self):
+        self.assertIn("terraform state rm aws_s3_bucket.a\n", self.told)
+
     def test_the_untold_doubt_about_the_other_colours_no_row(self):
         self.assertEqual(["| prod | 0 | 0 | **1** | 🔴 |"], re.findall(r"(?m)^\| (?:test|prod).*", self.told))
 
