@@ -261,7 +261,7 @@ class Called(unittest.TestCase):
         releases = list(map(json.loads, (RECORDED / "interfaces.jsonl").read_text().splitlines()))
         self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394", "7fcf6bf", "723c31e",
                           "4f26ef0", "53e460d", "19a79ef", "2b3d21c", "e7c337d", "9f4f47d", "fc0e547", "73791a0", "3222ca4",
-                          "5ace89b", "5ab4284", "4cbd321"],
+                          "5ace89b", "5ab4284", "4cbd321", "a45d879"],
                          [each["release"] for each in releases])
         for each in releases:
             changed = [name for name, old in each["has"].items() if name not in now or not still_fits(name, old, now[name])]
