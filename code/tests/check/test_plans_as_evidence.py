@@ -45,6 +45,10 @@ class Planning(Following):
         self.put(**plans)
         return self.again()
 
+    def in_production(self, plan):
+        """Return the check with a plan of dev, and the same plan with the stage of prod."""
+        return self.with_plans(dev=plan, prod={**plan, "variables": {**plan["variables"], "stage": {"value": "prod"}}})
+
     def again(self):
         return self.reviewed({}, "-plan=plans")[1]
 
@@ -92,7 +96,7 @@ class APlanSettlesItsOwnRun(Planning):
         stack = ROOT_MODULE + block('variable "stage"') + block('variable "owner"', "nullable = «true¦false»")
         stack += block("aws_s3_bucket.a", 'bucket = "${var.owner}-${var.stage}"')
         self.assertEqual("risk", self.edit(files={"app/main.tf": stack, "app/a.auto.tfvars": 'owner = "acme"'})["verdict"])
-        self.assertEqual("pass", self.with_plans(dev=shown())["verdict"])
+        self.assertEqual("pass", self.in_production(shown())["verdict"])
 
     def test_the_check_without_plans_offers_that_once_before_the_comment(self):
         self.edit(more=block("x_y.a", "size = «1¦2»"))
@@ -120,7 +124,7 @@ class APlanSettlesItsOwnRun(Planning):
     def test_one_that_fits_two_stacks_settles_neither_unless_its_path_names_one(self):
         twin = ROOT_MODULE.replace("s3", "gcs") + VARIABLES + block("aws_s3_bucket.a", f"bucket = {LOWER}")
         self.edit(files={"twin/main.tf": twin})
-        answer = self.reviewed({"plans/twin.json": shown()}, "-plan=plans/twin.json")[1]
+        answer = self.reviewed({"plans/twin.json": shown("prod")}, "-plan=plans/twin.json")[1]
         self.assertEqual({"app"}, {each["stack"] for each in answer["stakes"]})
         answer = self.reviewed({"plans/any.json": shown()}, "-plan=plans/any.json")[1]
         self.assertEqual({"app", "twin"}, {each["stack"] for each in answer["stakes"]})
@@ -137,7 +141,8 @@ class APlanSettlesItsOwnRun(Planning):
             plan["configuration"]["root_module"]["module_calls"] = {"m": {
                 "source": "a/b/c", "version_constraint": version, "expressions": {"name": {"references": ["local.name"]}},
                 "module": {"variables": {"name": {}}, "resources": [{"mode": "managed", "type": "x_y", "name": "a"}]}}}
-            self.assertEqual(verdict, self.with_plans(dev=plan)["verdict"])
+            plan = json.loads(json.dumps(plan).replace("dev", "prod"))
+            self.assertEqual(verdict, self.with_plans(prod=plan)["verdict"])
 
     def test_also_where_that_module_gets_a_value_from_ci(self):
         self.edit(more=block('module "m"', 'source = "a/b/c"', "name = «var.owner¦lower(var.owner)»"))
@@ -205,7 +210,7 @@ class AnyOtherPlanLeavesTheForecast(Planning):
                 plan["prior_state"]["values"]["root_module"]["resources"].append({**source, "values": {"content": content}})
                 plan["configuration"]["root_module"]["resources"].append(
                     {**source, "expressions": {"filename": {"constant_value": "a.txt"}}})
-                self.assertEqual(verdict, self.with_plans(dev=plan)["verdict"], text)
+                self.assertEqual(verdict, self.in_production(plan)["verdict"], text)
 
     def test_and_one_with_the_old_order_of_a_default_unless_that_is_a_set(self):
         for kind, default, old, new in (("list(string)", '[«"a", "b"¦"b", "a"»]', ["a", "b"], ["b", "a"]),
@@ -284,14 +289,14 @@ class APlanClosesOnlyWhatItHasSeen(Planning):
                        'lookup({ dev = "dev" }, var.stage, "«prod¦b»")'):
             self.edit(f'"${{var.owner}}-${{{choice}}}"', files={})
             self.assertEqual("risk", self.with_plans(dev=shown())["verdict"])
-            self.assertRegex(self.report(), "an environment without a plan.*Add the plan")
+            self.assertRegex(self.report(), "an environment without a plan.*Plan production")
             self.assertEqual("fail", self.with_plans(dev=shown(), prod=shown("prod", "acme-b"))["verdict"])
 
     def test_until_the_environments_are_declared_as_the_advice_says(self):
         choice = '"${var.owner}-${var.stage == "qa" ? "«qa¦b»" : var.stage}"'
         self.edit(choice, files={"app/dev.tfvars": 'stage = "dev"\n'})
         self.assertEqual("risk", self.with_plans(dev=shown())["verdict"])
-        self.assertIn("or declare the environments in .minigraph.hcl first", self.report())
+        self.assertIn("declare the environments in .minigraph.hcl and merge that first", self.report())
         settings = block('environment "dev"', 'stacks = ["app"]', 'var_files = ["app/dev.tfvars"]')
         self.edit(choice, files={".minigraph.hcl": settings})
         self.assertEqual("pass", self.with_plans(dev=shown())["verdict"])
@@ -336,14 +341,15 @@ class APlanClosesOnlyWhatItHasSeen(Planning):
         self.edit(more=block('output "id"', "value = «aws_s3_bucket.a.id¦aws_s3_bucket.a.bucket_prefix»"),
                   files={"web/main.tf": ROOT_MODULE.replace("s3", "gcs") + reader})
         for action, verdict in (("update", "risk"), ("no-op", "pass")):
-            self.assertEqual(verdict, self.with_plans(dev=shown(output_changes={"id": {"actions": [action]}}))["verdict"])
+            plan = shown("prod", output_changes={"id": {"actions": [action]}})
+            self.assertEqual(verdict, self.with_plans(prod=plan)["verdict"])
 
 
 class ThePlanOfAUnit(Planning):
 
     def unit(self, owner, source="../m", **more):
         module = VARIABLES + block("aws_s3_bucket.a", f"bucket = {LOWER}")
-        unit = block("terraform", f'source = "{source}"') + f'inputs = {{ stage = "dev", owner = {owner} }}\n'
+        unit = block("terraform", f'source = "{source}"') + f'inputs = {{ stage = "prod", owner = {owner} }}\n'
         files = {"main.tf": "", ".gitignore": "plans\n", "app/terragrunt.hcl": unit, **more}
         return self.checked("", **files, **({"m/main.tf": module} if source == "../m" else {}))["verdict"]
 
@@ -351,36 +357,36 @@ class ThePlanOfAUnit(Planning):
         for owner, verdict in (('get_env("O", "acme")', "pass"), ('get_env("O")', "pass"),
                                ('get_env("S") == "x" ? "«a¦b»" : "acme"', "risk"),
                                ('get_env("S", "") == "x" ? "«a¦b»" : "acme"', "risk")):
-            self.assertEqual(("risk", verdict), (self.unit(owner), self.with_plans(**{".": shown()})["verdict"]), owner)
+            self.assertEqual(("risk", verdict), (self.unit(owner), self.with_plans(**{".": shown("prod")})["verdict"]), owner)
 
     def test_may_have_another_value_than_the_default_of_get_env(self):
         self.unit('get_env("O", "other")')
-        self.assertEqual("pass", self.with_plans(**{".": shown()})["verdict"])
+        self.assertEqual("pass", self.with_plans(**{".": shown("prod")})["verdict"])
 
     def test_is_stale_with_the_old_text_of_a_file_that_a_command_reads(self):
         for command, text in (('"cat", "a.txt"', "«old¦acme»"), ('"sh", "a.txt"', "echo «old¦acme»\n"),
                               ('"jq", "-r", ".a", "a.txt"', '{"a": "«old¦acme»"}')):
             self.unit(f"run_cmd({command})", **{"app/a.txt": text})
             for owner, verdict in (("old", "risk"), ("acme", "pass")):
-                self.assertEqual(verdict, self.with_plans(**{".": shown(owner=owner)})["verdict"], command)
+                self.assertEqual(verdict, self.with_plans(**{".": shown("prod", owner=owner)})["verdict"], command)
             self.assertIn("does not show that it was made after the edit", self.report())
 
     def test_is_trusted_for_an_edited_input_that_cannot_be_computed_and_the_report_says_so(self):
         for owner, is_trusted in (('«get_env("O")¦lower(get_env("O"))»', True), ('get_env("«O¦P»")', True),
                                   ('get_env("O")', False)):
             self.unit(owner)
-            self.assertEqual("pass", self.with_plans(**{".": shown()})["verdict"])
+            self.assertEqual("pass", self.with_plans(**{".": shown("prod")})["verdict"])
             self.assertEqual(is_trusted, "made after the edit of its inputs" in self.report(), owner)
 
     def test_does_not_show_which_dependency_it_has_read(self):
         self.unit('dependency.a.outputs.id }\ndependency "a" { config_path = "../«a¦b»"')
-        self.assertEqual(["possible-loss"], [each["kind"] for each in self.with_plans(**{".": shown()})["not_compared"]])
+        self.assertEqual(["possible-loss"], [each["kind"] for each in self.with_plans(**{".": shown("prod")})["not_compared"]])
 
     def test_needs_no_download_and_names_only_files_that_exist(self):
         self.assertEqual("risk", self.unit('"acme"', "tfr:///a/b/c?version=«1¦2».0.0"))
-        self.assertEqual("pass", self.with_plans(**{".": shown()})["verdict"])
+        self.assertEqual("pass", self.with_plans(**{".": shown("prod")})["verdict"])
         self.assertIn("cannot tell which module version", self.report())
-        [finding] = self.with_plans(**{".": shown(new="b")})["findings"]
+        [finding] = self.with_plans(**{".": shown("prod", new="b")})["findings"]
         self.assertEqual(self.path("app/terragrunt.hcl"), finding["file"])
         self.verdict_with(finding["paste"][0])
         self.assertEqual("pass", self.again()["verdict"])
@@ -408,7 +414,7 @@ class OneCommentServesBothChecks(Planning):
         self.edit(files={})
         plan = shown()
         plan["resource_changes"].append({"address": "x_y.gone", "change": {"actions": ["delete"], "before": {"name": "a"}}})
-        self.put(dev=plan)
+        self.put(prod=json.loads(json.dumps(plan).replace("dev", "prod")))
         for since in ([], ["-since=HEAD"]):
             self.files({".minigraph.hcl": ""})
             ran = self.run_main("review", "-plan=plans", "-fail-on=risk", "-json", *since)
@@ -445,8 +451,8 @@ class ADirectoryOfPlans(Planning):
 
     def test_other_files_and_a_second_copy_are_passed_over(self):
         self.edit(files={})
-        self.put(dev=shown())
-        self.files({"plans/log.txt": "No changes. ", "plans/app/dev/copy": shown(), "plans/state.json": {"serial": 1}})
+        self.put(prod=shown("prod"))
+        self.files({"plans/log.txt": "No changes. ", "plans/app/prod/copy": shown("prod"), "plans/state.json": {"serial": 1}})
         self.assertEqual(["plan"], [each["from"] for each in self.again()["evidence"]])
 
     def test_an_environment_takes_its_plan_by_any_of_its_names_and_names_the_others(self):

@@ -10,7 +10,7 @@ from support import run
 
 NAME = '"${var.owner}-${var.stage}"'
 OLD_BUCKET = "«" + block("aws_s3_bucket.old", 'bucket = "old"') + "¦»"
-VALUES = {"app/terraform.tfvars": 'stage = "dev"\nowner = "acme"\n'}
+VALUES = {"app/terraform.tfvars": 'stage = "one"\nowner = "acme"\n'}
 
 
 def backend(key):
@@ -19,10 +19,10 @@ def backend(key):
 
 class ItsSilenceHoldsInItsOwnEnvironment(Planning):
 
-    def verdict(self, head, files):
+    def verdict(self, head, files, folder="."):
         stack = head + VARIABLES + block("aws_s3_bucket.a", f"bucket = {NAME}") + OLD_BUCKET
         self.assertEqual("fail", self.edit(files={"app/main.tf": stack, **files})["verdict"])
-        return self.with_plans(dev=shown())["verdict"]
+        return self.with_plans(**{folder: shown("one" if files.keys() & VALUES.keys() else "dev")})["verdict"]
 
     def test_a_stack_with_one_state_and_no_input_from_outside_has_no_other(self):
         self.assertEqual("pass", self.verdict(backend("a"), VALUES))
@@ -33,9 +33,9 @@ class ItsSilenceHoldsInItsOwnEnvironment(Planning):
 
     def test_so_does_a_state_or_a_workspace_or_a_value_of_the_pipeline(self):
         self.assertEqual("risk", self.verdict(ROOT_MODULE, VALUES))
-        self.assertEqual("risk", self.verdict(ROOT_MODULE.replace("s3", "local"), VALUES))
+        self.assertEqual("risk", self.verdict(ROOT_MODULE.replace("s3", "local"), VALUES, "dev"))
         self.assertEqual("risk", self.verdict(backend("a") + block("locals", "a = terraform.workspace"), VALUES))
-        self.assertEqual("risk", self.verdict(backend("a"), {**VALUES, "app/go.sh": "terraform apply -var stage=$1\n"}))
+        self.assertEqual("risk", self.verdict(backend("a"), {**VALUES, "app/go.sh": "terraform apply -var stage=$1\n"}, "dev"))
 
     def test_until_the_environments_are_declared_or_a_comment_accepts_it(self):
         self.verdict(ROOT_MODULE, {})
@@ -47,7 +47,7 @@ class ItsSilenceHoldsInItsOwnEnvironment(Planning):
         for kind, name, verdict in (("local", "plan", "pass"), ("local", "dev", "risk"), ("s3", "plan", "risk")):
             self.verdict(ROOT_MODULE.replace("s3", kind) + f"# {name}\n", VALUES)
             self.put()
-            self.files({f"plans/app/{name}.json": shown()})
+            self.files({f"plans/app/{name}.json": shown("one")})
             self.assertEqual(verdict, self.again()["verdict"], (kind, name))
 
     def test_a_deleted_module_is_such_a_loss_without_being_downloaded(self):
@@ -96,7 +96,7 @@ class ANewOutputIsAChangedOutput(Planning):
             "mode": "data", "type": "terraform_remote_state", "name": "a",
             "expressions": {"backend": {"constant_value": "s3"},
                             "config": {"constant_value": {"bucket": "states", "key": "names"}}}})
-        answer = self.with_plans(dev=plan)
+        answer = self.in_production(plan)
         self.assertIn("plan", [each["from"] for each in answer["evidence"]])
         return answer["verdict"]
 
@@ -225,14 +225,14 @@ class ItsRowShowsThePlan(Planning):
 class AnEditIsMetWhereAPlannedRunTakesItsBranch(Planning):
 
     def test_and_a_loss_in_another_branch_stays_a_risk(self):
-        for form in ('var.stage == "dev" ? TAKEN : OTHER', '!(var.stage != "qa" && var.owner != "") ? OTHER : TAKEN',
-                     "{ dev = TAKEN, qa = OTHER }[var.stage]"):
+        for form in ('var.stage == "prod" ? TAKEN : OTHER', '!(var.stage != "qa" && var.owner != "") ? OTHER : TAKEN',
+                     "{ prod = TAKEN, qa = OTHER }[var.stage]"):
             for other, verdict in (('"a"', "pass"), ('"«a¦b»"', "risk"), ("«var.owner¦lower(var.owner)»", "risk")):
                 choice = form.replace("TAKEN", "«var.owner¦lower(var.owner)»").replace("OTHER", other)
-                self.edit(f'"${{{choice}}}-${{var.stage}}"', files={"app/dev.tfvars": 'stage = "dev"'})
-                self.assertEqual(verdict, self.with_plans(dev=shown())["verdict"], choice)
+                self.edit(f'"${{{choice}}}-${{var.stage}}"', files={"app/prod.tfvars": 'stage = "prod"'})
+                self.assertEqual(verdict, self.with_plans(prod=shown("prod"))["verdict"], choice)
 
     def test_and_so_does_an_edit_in_that_branch_which_only_other_values_feel(self):
-        for edit in ('replace(var.stage, "prod", "«prd¦live»")', "substr(var.stage, 0, «4¦3»)", '«var.stage¦"dev"»'):
+        for edit in ('replace(var.stage, "dev", "«d¦lab»")', "substr(var.stage, 0, «5¦4»)", '«var.stage¦"prod"»'):
             self.edit(f'"${{var.owner}}-${{var.owner != "" ? {edit} : ""}}"', files={})
-            self.assertEqual("risk", self.with_plans(dev=shown())["verdict"], edit)
+            self.assertEqual("risk", self.with_plans(prod=shown("prod"))["verdict"], edit)
