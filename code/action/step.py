@@ -63,7 +63,7 @@ def command_line(event: dict[str, Any], token: str) -> list[str]:
         raise SetupError("The report is Markdown. Take `-format` and `-json` out of `arguments`.")
     if given("GET").lower() not in ("true", "false", ""):
         raise SetupError("The input `get` must be `true` or `false`.")
-    words = [f"-chdir={directory}", "review", "-format=markdown",
+    words = [f"-chdir={directory}", "review", "-committed", "-format=markdown",
              f"-fail-on={given('FAIL_ON') or 'risk'}"]
     if "since" not in options:
         words.append(f"-since={base_of(event, Checkout(directory, token))}")

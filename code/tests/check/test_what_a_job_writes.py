@@ -1,0 +1,88 @@
+"""What a CI job writes into its checkout is no part of the change."""
+from __future__ import annotations
+
+from check.test_plans_as_evidence import VARIABLES, Planning, shown
+from check.test_what_a_plan_speaks_for import NAME
+from native import ROOT_MODULE, block
+
+
+class InAJob(Planning):
+
+    def job(self, files, *words):
+        """Commit the edit, write some files as a job would, and return the whole report."""
+        self.git("add -A")
+        self.git("commit -qm change")
+        self.files(files)
+        told = "".join(self.run_main("review", "-since=HEAD^", "-committed", "-all", f"-format={form}", *words).out
+                       for form in ("markdown", "json"))
+        self.git("checkout -q .")
+        self.git("clean -qffdx")
+        return told
+
+    def filled(self, name):
+        return {name: self.text(name).replace("FILL", "hunter22")}
+
+
+class OnlyCommitsAreCompared(InAJob):
+
+    def test_a_filled_in_value_is_neither_an_edit_nor_shown(self):
+        for name, value, files in (("app/main.tf", '"FILL"', {}), ("app/a.txt", 'file("a.txt")', {"app/a.txt": "FILL"}),
+                                   ("app/terraform.tfvars", "var.owner", {"app/terraform.tfvars": 'owner = "FILL"'})):
+            self.edit(f"{value}\nforce_destroy = «true¦false»", files=files)
+            told = self.job(self.filled(name))
+            self.assertIn("This change passes", told)
+            self.assertNotIn("hunter22", told)
+
+    def test_no_file_of_the_job_hides_a_loss(self):
+        for files in ({"app/terraform.tfvars": 'owner = "a"'}, {"app/ci.auto.tfvars": 'owner = "c"'},
+                      {"app/ci_override.tf": block("aws_s3_bucket.a", 'bucket = "c"')}):
+            self.edit("var.owner", files={"app/terraform.tfvars": 'owner = "«a¦b»"'})
+            self.assertIn("loses data", self.job(files), files)
+
+    def test_a_module_that_a_script_has_fetched_counts_whether_git_ignores_it_or_not(self):
+        module = block('variable "name"') + block("aws_s3_bucket.b", "bucket = var.name")
+        for ignored in ("vendor\n", "other\n"):
+            self.edit(NAME, block('module "m"', 'source = "../vendor/m"', 'name = "«a¦b»"'), {".gitignore": ignored})
+            self.assertIn("loses data", self.job({"vendor/m/main.tf": module}))
+
+    def test_the_option_needs_a_revision(self):
+        self.assertIn("-committed needs -since", self.refused("review", "-committed"))
+
+
+class APlanOfFilledInFilesCounts(InAJob):
+
+    def test_with_the_value_in_a_tfvars_file(self):
+        self.edit(files={"app/terraform.tfvars": 'owner = "FILL"'})
+        told = self.job({**self.filled("app/terraform.tfvars"), "a.json": shown("prod", owner="hunter22")}, "-plan=.")
+        self.assertIn("This change passes", told)
+        self.assertNotIn("hunter22", told)
+
+    def test_or_in_the_code_and_its_loss_is_told_in_the_words_of_the_commit(self):
+        self.edit('"FILL-«prod¦b»"', files={})
+        plan = shown("prod", "hunter22-b", bucket={"constant_value": "hunter22-b"})
+        plan["resource_changes"][0]["change"]["before"]["bucket"] = "hunter22-prod"
+        told = self.job({**self.filled("app/main.tf"), "a.json": plan}, "-plan=.")
+        self.assertRegex(told, r"(?s)loses data.*\| plan \|.*FILL-b")
+        self.assertNotRegex(told, "hunter22|stands in")
+
+    def test_but_not_if_the_job_has_undone_the_edit(self):
+        self.edit(NAME, files={"app/terraform.tfvars": 'owner = "«acme¦b»"'})
+        self.assertIn("loses data", self.job({"app/terraform.tfvars": 'owner = "acme"', "a.json": shown("prod")}, "-plan=."))
+
+    def test_also_in_the_code(self):
+        self.edit(files={})
+        old = ROOT_MODULE + VARIABLES + block("aws_s3_bucket.a", 'bucket = "acme-prod"')
+        plan = shown("prod", bucket={"constant_value": "acme-prod"})
+        self.edit('«"acme-prod"¦"acme-${var.owner}"»', files={})
+        self.assertNotIn("This change passes", self.job({"app/main.tf": old, "a.json": plan}, "-plan=."))
+
+
+class ATfvarsFileInNoCommit(Planning):
+
+    def test_hides_no_edit_from_a_check_with_plans(self):
+        for name, text in (("ci.auto.tfvars", 'owner = "acme"'), ("ignored.auto.tfvars", 'owner = "acme"'),
+                           ("terraform.tfvars.json", '{"owner": "acme"}')):
+            self.edit(NAME, files={".gitignore": f"plans\nignored.*\n# {name}\n", "app/terraform.tfvars": 'owner = "«a¦b»"'})
+            self.files({f"app/{name}": text})
+            self.assertEqual("fail", self.with_plans(prod=shown("prod"))["verdict"], name)
+            self.git("clean -qfdx")
