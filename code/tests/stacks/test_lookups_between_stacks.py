@@ -178,3 +178,15 @@ class EveryAnswerHasTheEdge(Monorepo):
                            ("json", '"likely": true')):
             for words in ([], ["-type=plan-destroy"]):
                 self.assertIn(mark.replace(" ", ""), self.done("graph", f"-format={form}", *words).replace(" ", ""))
+
+
+class ALookupHidesWhatAForecastHides(Monorepo):
+
+    def test_the_value_of_a_variable_or_a_local_that_is_named_as_a_secret(self):
+        for source, name, files in ((block('variable "api_token"', 'default = "hunter22"'), "var.api_token", {}),
+                                    (block("locals", 'db_password = "hunter22"'), "local.db_password", {}),
+                                    (block('variable "secret"'), "var.secret", {"app/prod.tfvars": 'secret = "hunter22"'})):
+            self.assertTrue(self.is_joined(MAKES.replace("port", "hunter22"), source + ASKS.replace("port", f"${{{name}}}"),
+                                           **files))
+            for words in (["why", "app", "base"], ["order", "-all"], ["graph", "-json"], ["graph", "-format=html"]):
+                self.assertNotIn("hunter22", "".join(map(str, self.run_main(*words))), words)
