@@ -147,3 +147,11 @@ class AUnitWithARemoteSource(Explaining):
         files = {"terragrunt.hcl": block("terraform", 'source = "tfr:///a/b/c?version=1.0.0"'), "a.tf": block('provider "x"')}
         told = self.explained(files, "Error: not found\n  with x_y.a,\n")
         self.assertEqual((True, False), ("-get" in told, "Run this in the directory" in told))
+
+
+class ALongQuoteIsReadOnce(Explaining):
+
+    def test_also_one_that_is_full_of_dots(self):
+        error = ('Error: Attempt to get attribute from null value\n\n  on main.tf line 2, in resource "x_y" "a":\n'
+                 f'   2: a = "{"a." * 10_000}"\n\nThis value is null, so it does not have any attributes.')
+        self.assertIn("x_y.a", self.explained(block("x_y.a", "a = 1"), error))
