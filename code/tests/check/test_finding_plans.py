@@ -61,6 +61,13 @@ class NothingThatIsMeantAsAPlanIsPassedOver(Planning):
                  "prices/plan.json": {"tier": 1}, "plan.txt": "No changes. Plan: 1 to add"}
         self.assertEqual(0, self.beside_dev(files).status)
 
+    def test_nor_is_a_log_a_comment_or_a_program_that_has_the_word_in_its_name(self):
+        for name, text in (("app/dev/plan_error.txt", ""), ("app/dev/plan_comment.txt", "Plan: 1 to add"),
+                           ("reports/plan-summary.txt", "No changes. "), ("plan-errors-dev.log", ""),
+                           ("bin/terraform-plan-summary", b"\x7fELF\0"), ("bin/tf-plan", "#!/bin/sh\necho Error: no")):
+            self.assertEqual(0, self.beside_dev({name: text}).status, name)
+        self.assertEqual(1, self.beside_dev({"app/dev/prod.tfplan": ""}).status)
+
     def test_folders_that_link_to_each_other_are_searched_once(self):
         self.beside_dev({f"{number}/log": "a" for number in range(12)})
         for one in range(12):
@@ -129,6 +136,17 @@ class APlanIsTakenWhereItLies(Planning):
         files = {"app/dev.tfplan": shown(), "app/dev.plan.log": log, "logs/plan-dev.txt": log, "app/plan_stderr.txt": "",
                  "a/.terragrunt-cache/b/c/app/dev.tfplan": shown()}
         self.assertEqual({"dev": "app/dev.tfplan"}, self.settled(files))
+
+    def test_nor_is_the_test_data_of_a_module_in_the_cache(self):
+        for source, own, data in (("tfr:///a/b/c?version=1.0.0", "tfplan", "tests/data/plan.json"),
+                                  ("git::https://h.example/a.git//m?ref=v1", "m/plans/tfplan", "m/policy/tfplan"),
+                                  ("../m", "tfplan", "sample.json")):
+            self.edit(files={"u/terragrunt.hcl": f'terraform {{ source = "{source}" }}', "m/sample.json": LOSS.decode(),
+                             "m/main.tf": "# A module"})
+            self.files({f"u/.terragrunt-cache/a/b/{own}": shown(), f"u/.terragrunt-cache/a/b/{data}": LOSS})
+            answer = self.reviewed({}, "-plan=.")[1]
+            self.assertEqual([own], [each["plan"].partition("/a/b/")[2] for each in answer["evidence"] if each["plan"]])
+            self.git("clean -qfdx")
 
     def test_each_that_fits_several_runs_is_named_and_its_loss_counts(self):
         self.edit(files={f"app/{name}.tfvars": 'stage = "dev"' for name in ("dev", "prod")})
