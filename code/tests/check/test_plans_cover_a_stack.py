@@ -75,7 +75,7 @@ class PlansCoverAStack(Covering):
     def test_but_not_if_one_only_mentions_it(self):
         for plans in ({"prod-dr.json": "a"}, {"plan-fix-prod-names/a.json": "a"}, {"prod.json": "dev"},
                       {"a.json": shown("dev", owner="production")}, {"dev.json": "dev", "prod-dr.json": "prod-dr"},
-                      {"a.json": "pre-prod"}):
+                      {"a.json": "pre-prod"}, {"app/dev/a.json": "dev", "app/prod/a.json": "dev"}):
             self.assertEqual("risk", self.verdict(plans), plans)
 
     def test_if_nothing_shows_a_second_state(self):

@@ -5,7 +5,7 @@ import os
 
 from choices import FOCUS, Draw, Run, block
 from modules import Module, Modules
-from topics import APPLIED_BRANCH, BACKEND_FILES, OTHER_STATE
+from topics import BACKEND_FILES, IN_TWO_STAGES, OTHER_STATE, SUITING_DEFAULT, UPGRADE
 from units import Unit, write_root
 from workflows import with_count_from_ci, with_jobs, with_workflow
 
@@ -70,7 +70,7 @@ class Revision(Modules):
             return ["dev", "prod"]
         if self.topic.name in ("computed-dependency", "mocked-output"):  # Each unit takes long.
             return ["prod"]
-        if self.topic in (APPLIED_BRANCH, OTHER_STATE):
+        if self.topic in IN_TWO_STAGES:
             return ["dev", "prod"]
         more = [] if self.style == "workspaces" else [["dev", "prod", "test"]]
         return self.pick("slip", "environments", ["dev", "prod"], ["prod"], *more)
@@ -147,7 +147,7 @@ class Revision(Modules):
         value = self.by_way(self.topic.way, at, name, 1)
         if self.topic.name == "stage-picks-keys":
             self.files[path] = focus_block(f'toset([{value}, "b"])', "for_each")
-        elif self.topic in (APPLIED_BRANCH, OTHER_STATE):
+        elif self.topic in IN_TWO_STAGES:
             self.files[path] = self.staged_focus(value)
         elif self.move():
             self.files["modules/part/main.tf"] = focus_block(value)
@@ -164,6 +164,10 @@ class Revision(Modules):
         """Return a focus that a commit may destroy, in all stages or in the only one with it."""
         others = block('variable "stage"') + block(
             'resource "terraform_data" "release"', "input = var.stage")
+        if self.topic == UPGRADE:
+            return others + self.upgraded_focus()
+        if self.topic == SUITING_DEFAULT:
+            return others + self.focus_with_default()
         fates = ["replaced"] if self.topic == OTHER_STATE else ["replaced", "deleted", "renamed"]
         fate = self.pick("slip", f"{FOCUS} goes", "", *fates)
         if fate == "deleted":
@@ -173,6 +177,22 @@ class Revision(Modules):
             f'resource "terraform_data" "{label}"',
             'count = var.stage == "prod" ? 1 : 0' if self.topic == OTHER_STATE else "",
             "triggers_replace = " + ('"new"' if fate == "replaced" else value))
+
+    def upgraded_focus(self) -> str:
+        """Return the call of a remote module, whose next version replaces what only prod has."""
+        for tag in ("v1", "v2"):
+            self.release(tag).files["replica/main.tf"] = block('variable "stage"') + block(
+                f'resource "terraform_data" "{FOCUS}"', 'count = var.stage == "prod" ? 1 : 0',
+                f'triggers_replace = "{tag}"')
+        tag = "v2" if self.slips(f"{FOCUS} is upgraded") else "v1"
+        source = f"git::file://{self.draw.scratch}/library//replica?ref={tag}"
+        return block('module "replica"', f'source = "{source}"', "stage = var.stage")
+
+    def focus_with_default(self) -> str:
+        """Return a focus whose name may become a variable, with the name in dev as its default."""
+        if not self.slips(f"{FOCUS} gets a variable"):
+            return focus_block('"orders-${var.stage}"')
+        return block('variable "table"', 'default = "orders-dev"') + focus_block("var.table")
 
     def add_relatives(self, at: Module) -> None:
         """Add the stack that is split from another, is copied from it, or calls it."""
@@ -272,7 +292,7 @@ class Revision(Modules):
             self.files[f"{at.directory}/env/{name}/backend.tf"] = backend
         if self.topic.name == "required-variable" and has_focus:
             self.require_variable(at, name, chosen[-1])
-        if self.topic in (APPLIED_BRANCH, OTHER_STATE) and chosen:
+        if self.topic in IN_TWO_STAGES and chosen:
             self.add_lines(chosen[-1], {"stage": f'"{name}"'})
         run = Run(at.directory, name, "", tuple(chosen), self.given_to_init(at.name))
         if self.backend == BACKEND_FILES:

@@ -59,6 +59,8 @@ def misleading(scratch: Path, outcomes: list[Outcome]) -> Iterator[tuple[str, di
     if len(outcomes) != 2 or not outcomes[1].lost:
         return
     dev, prod = (place_of(each.run) for each in outcomes)
+    if not outcomes[0].lost:
+        yield "plans of the lowest stage", {dev: plan_folder(scratch, WHOLE, 0)}
     if (applied := plan_folder(scratch, APPLIED, 0)).exists():
         yield "plans of an applied branch", {dev: applied}
     if (foreign := plan_folder(scratch, FOREIGN, 1)).exists():

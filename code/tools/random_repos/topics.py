@@ -95,5 +95,10 @@ HIDDEN_LOSSES = (
     OTHER_STATE,
 )
 
+# In these, an edit is harmless in dev, which alone has a plan.
+UPGRADE = Topic("opaque-upgrade", "literal", JOBS, (BACKEND_FILES, "written"), (1,))
+SUITING_DEFAULT = Topic("suiting-default", "literal", JOBS, (BACKEND_FILES, "written"), (1,))
+IN_TWO_STAGES = APPLIED_BRANCH, OTHER_STATE, UPGRADE, SUITING_DEFAULT
+
 # Consecutive seeds go through these in turn.
-ROUND = (*RUNS, *UNKNOWNS, *[FREE] * FREE_DRAWS, PIPELINE, *HIDDEN_LOSSES)
+ROUND = (*RUNS, *UNKNOWNS, *[FREE] * FREE_DRAWS, PIPELINE, *HIDDEN_LOSSES, UPGRADE, SUITING_DEFAULT)
