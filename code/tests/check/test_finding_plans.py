@@ -134,7 +134,7 @@ class APlanIsTakenWhereItLies(Planning):
         with zipfile.ZipFile(self.path("backup-plan.zip"), "w") as archive:
             archive.writestr("index.py", "pass")
         files = {"app/dev.tfplan": shown(), "app/dev.plan.log": log, "logs/plan-dev.txt": log, "app/plan_stderr.txt": "",
-                 "a/.terragrunt-cache/b/c/app/dev.tfplan": shown()}
+                 "a/.terragrunt-cache/b/c/app/dev.tfplan": shown(), "app/.terragrunt-cache/b/c/dev.tfplan": ""}
         self.assertEqual({"dev": "app/dev.tfplan"}, self.settled(files))
 
     def test_nor_is_the_test_data_of_a_module_in_the_cache(self):
@@ -168,3 +168,49 @@ class APlanIsTakenWhereItLies(Planning):
                                if label == name or [*stages.values()].count(stages[name]) == 1}
                 self.assertEqual(singled_out, self.settled({file: shown(stages[name]) for file, (name, _) in origins.items()}),
                                  stages)
+
+
+class AJobNeedsNoPlanForWhatItDoesNotCheck(Planning):
+
+    def twins(self):
+        self.edit(files={})
+        stack = self.text("app/main.tf").replace("lower(var.owner)", "«var.owner¦lower(var.owner)»")
+        self.edit(files={"app/main.tf": "", "envs/dev/main.tf": stack, "envs/prod/main.tf": stack})
+
+    def status(self, *words):
+        return self.run_main("review", "-since=HEAD", "-fail-on=risk", *words).status
+
+    def test_none_if_no_stack_is_touched(self):
+        for name, status in (('"a"', 0), ('"a"\nforce_destroy = «true¦false»', 1)):
+            self.edit(name, files={"README.md": "«a¦b»"})
+            self.assertEqual([status] * 4, [self.status(f"-plan={each}") for each in (".", "plans", "a.tfplan", "*/tfplan")])
+
+    def test_a_path_narrows_the_check(self):
+        self.twins()
+        self.files({"envs/dev/tfplan": shown()})
+        for plan in (".", "envs/dev", "envs/dev/tfplan", "envs/*/tfplan"):
+            self.assertEqual([3, 0], [self.status(f"-plan={plan}", *paths) for paths in ([], ["envs/dev"])], plan)
+
+    def test_but_gets_no_plan_of_a_twin(self):
+        self.twins()
+        self.files({"envs/dev/tfplan": shown()})
+        self.assertEqual([1, 1], [self.status(f"-plan={each}", "envs/prod") for each in (".", "envs/dev/tfplan")])
+
+    def test_nor_its_loss(self):
+        self.twins()
+        self.files({"envs/dev/tfplan": shown(new="b"), "envs/prod/tfplan": shown("prod")})
+        self.assertEqual([2, 0], [self.status("-plan=.", f"envs/{each}") for each in ("dev", "prod")])
+
+    def test_a_pattern_names_all_plans_whoever_expands_it(self):
+        self.twins()
+        self.files({"envs/dev/tfplan": shown(new="b"), "envs/prod/tfplan": shown("prod")})
+        for words in (["envs/*/tfplan"], ["**/tfplan"], [self.path("envs/*")], ["envs/dev", "envs/prod"]):
+            answer = self.reviewed({}, "-plan", *words)[1]
+            self.assertEqual(("fail", ["plan"] * 2), (answer["verdict"], [each["from"] for each in answer["evidence"]]), words)
+
+    def test_a_plan_that_a_wrapper_has_printed_twice_counts_once(self):
+        self.edit(files={})
+        plan = json.dumps(shown("prod", owner="100%"))
+        for second, status in ((plan, 0), (plan.replace("%", "%25"), 0), (LOSS.decode(), 1)):
+            self.files({"a.json": f"[command]terraform-bin show -json tfplan\n{plan}\n::debug::stdout: {second}%0A\n"})
+            self.assertEqual(status, self.status("-plan=a.json"))

@@ -81,6 +81,11 @@ class PlansCoverAStack(Covering):
     def test_if_nothing_shows_a_second_state(self):
         self.assertEqual("pass", self.verdict({"a.json": "one"}, head=backend("a")))
 
+    def test_also_with_one_file_of_backend_settings(self):
+        for option, verdict in (("main.tfbackend", "pass"), ("secret_key=$A", "pass"), ("$A.tfbackend", "risk")):
+            files = {"app/main.tfbackend": 'bucket = "b"\nkey = "k"', "app/go.sh": f"terraform init -backend-config={option}"}
+            self.assertEqual(verdict, self.verdict({"a.json": "one"}, files=files), option)
+
     def test_as_a_pipeline_may(self):
         for line in ("TF_WORKSPACE=$1 terraform apply", "terraform init -backend-config=key=$1", "tofu workspace select $1"):
             self.assertEqual("risk", self.verdict({"a.json": "one"}, head=backend("a"), files={"app/go.sh": line}), line)

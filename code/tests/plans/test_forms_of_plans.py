@@ -61,7 +61,7 @@ class WhatIsNoPlan(Shown):
         text = self.text("p")
         write(self.directory, "p", f"[command] terraform show\n{text}\n::debug::done")
         self.assertEqual("a", self.steps())
-        write(self.directory, "p", text * 2)
+        write(self.directory, "p", text + text.replace("x_y", "x_z"))
         self.says(self.refused("order", "-plan=p"), """
             Error: p holds 2 plans
 

@@ -74,7 +74,7 @@ class Plans(InStack):
         self.assertEqual(self.order(packed.getvalue()), "wave 1: aws_acm_certificate.site (destroy)")
 
     def test_two_plans_are_too_many(self) -> None:
-        write(self.directory, "plan", json.dumps(PLAN) + "\n" + json.dumps(PLAN))
+        write(self.directory, "plan", json.dumps(PLAN) + "\n" + json.dumps(PLAN).replace("a_b", "a_c"))
         self.assertIn("plan holds 2 plans", self.refused("order", "-plan=plan"))
 
     def test_anything_else_is_named_with_the_command_that_makes_a_plan(self) -> None:
