@@ -2,7 +2,7 @@ name: minigraph
 description: Check what a Terraform, OpenTofu or Terragrunt change destroys, and comment on it.
 inputs:
   plans:
-    description: A plan, or a folder to search for plans. A relative path starts at "directory".
+    description: A plan, a pattern, or a folder to search. A relative path starts at "directory".
     default: ""
   directory:
     description: The root module or the root of the monorepo to check.
@@ -22,9 +22,12 @@ inputs:
   token:
     description: The token that writes the comment, and fetches the base if git has no login.
     default: ${{ github.token }}
+  matrix:
+    description: Leave this out. It tells the legs of a matrix apart where act runs the workflow.
+    default: ${{ toJSON(matrix) }}
 outputs:
   verdict:
-    description: One of "pass", "risk", "fail" and "error".
+    description: One of "pass", "risk", "fail", "error" and "skipped".
     value: ${{ steps.check.outputs.verdict }}
   report:
     description: The path of the report, which is Markdown.
@@ -42,8 +45,11 @@ runs:
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
         INPUT_COMMENT: ${{ inputs.comment }}
         INPUT_TOKEN: ${{ inputs.token }}
+        INPUT_MATRIX: ${{ inputs.matrix }}
         IS_JOB_TOKEN: ${{ inputs.token == github.token }}
         JOB_STATUS: ${{ job.status }}
+        JOB_MATRIX: ${{ toJSON(matrix) }}
+        JOB_CONTEXT: ${{ toJSON(job) }}
       run: |
         if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 9))'; then
           echo "::error::minigraph needs Python 3.9 or later. Add actions/setup-python before it."

@@ -4,15 +4,50 @@ from __future__ import annotations
 import base64
 import os
 import re
+import shutil
 import subprocess
+from pathlib import Path
 from typing import Any, NamedTuple
 
+EVENTS_OF_CHANGES = "pull_request", "merge_group"  # how their names begin
 NOT_FETCHED = ("The base of this change is not in the checkout, and git could not fetch it."
                " Add `fetch-depth: 0` to `actions/checkout`.")
+
+LACKS_CHANGE = ("The checkout does not contain this change. Run on `pull_request` or `merge_group`,"
+                " and leave `ref` out of `actions/checkout`.")
 
 
 class SetupError(Exception):
     """The workflow lacks something. The text goes into the comment, so it quotes no input."""
+
+
+def git_settings(*pairs: tuple[str, str]) -> dict[str, str]:
+    """Return the variables that give git some more settings, without any file."""
+    start = int(os.environ.get("GIT_CONFIG_COUNT") or 0)
+    found = {"GIT_CONFIG_COUNT": str(start + len(pairs))}
+    for at, (key, value) in enumerate(pairs, start):
+        found |= {f"GIT_CONFIG_KEY_{at}": key, f"GIT_CONFIG_VALUE_{at}": value}
+    return found
+
+
+def trust_workspace(directory: str) -> None:
+    """Let our own calls of git read the clones in the workspace. In a container, another owns them.
+
+    Git trusts a repository by its exact path, so each submodule has to be named too.
+    """
+    workspace = os.environ.get("GITHUB_WORKSPACE")
+    start = Path(directory).resolve()
+    places = [start, *start.parents] if workspace else []
+    trusted = []
+    for place in places:  # the list grows in the loop
+        is_inside = place.is_relative_to(Path(workspace or "").resolve())
+        if is_inside and place not in trusted and (place / ".git").exists():
+            trusted.append(place)
+            listed = place / ".gitmodules"
+            text = listed.read_text("utf-8", "replace") if listed.is_file() else ""
+            places += [(place / each.strip()).resolve()
+                       for each in re.findall(r"(?m)^[ \t]*path *=(.*)", text)]
+    os.environ.update(git_settings(*(("safe.directory", each.as_posix()) for each in trusted)))
 
 
 class Checkout(NamedTuple):
@@ -31,6 +66,19 @@ class Checkout(NamedTuple):
     def commit(self, name: str) -> str:
         """Return the commit that a name stands for, or "" if the clone lacks it."""
         return self.git("rev-parse", "--quiet", "--verify", f"{name}^{{commit}}") or ""
+
+    def head(self) -> str:
+        """Return the commit that is checked out, or say what keeps git from reading it."""
+        if not shutil.which("git"):
+            raise SetupError("Git is not installed. Install it before `actions/checkout`.")
+        if found := self.commit("HEAD"):
+            return found
+        start = Path(self.directory).resolve()
+        if any((each / ".git").exists() for each in (start, *start.parents)):
+            raise SetupError("Git refuses this checkout, and the log says why. If another user owns"
+                             " it, it has to be in the workspace, and git has to be 2.38 or later.")
+        raise SetupError("Git cannot read a checkout here. Add `actions/checkout` before this step."
+                         " If that has a `path`, set `directory` to it.")
 
     def contains(self, later: str, earlier: str) -> bool:
         """Return whether one commit has another in its history."""
@@ -58,12 +106,8 @@ class Checkout(NamedTuple):
             return {}
         key = f"http.{server}/.extraheader"
         secret = base64.b64encode(f"x-access-token:{self.token}".encode()).decode()
-        at = int(os.environ.get("GIT_CONFIG_COUNT") or 0)
-        return {"GIT_CONFIG_COUNT": str(at + 2),
-                f"GIT_CONFIG_KEY_{at}": key,
-                f"GIT_CONFIG_VALUE_{at}": "",  # drops a header that the clone has stored
-                f"GIT_CONFIG_KEY_{at + 1}": key,
-                f"GIT_CONFIG_VALUE_{at + 1}": f"Authorization: Basic {secret}"}
+        # The empty value drops a header that the clone has stored.
+        return git_settings((key, ""), (key, f"Authorization: Basic {secret}"))
 
     def fetched(self, commit: str) -> str:
         """Return a commit, once the clone has it."""
@@ -77,8 +121,7 @@ class Checkout(NamedTuple):
             if not self.fetch("--unshallow", base, head):
                 raise SetupError(NOT_FETCHED)
         if not (self.commit(head) and self.contains("HEAD", head)):
-            raise SetupError("The checkout does not contain this change. Run on `pull_request`"
-                             " or `merge_group`, and leave `ref` out of `actions/checkout`.")
+            raise SetupError(LACKS_CHANGE)
         # The author may have merged a later commit of the target than the event names.
         tip = branch and self.tip_of(branch)
         targets = [base, tip] if tip and not self.contains(tip, head) else [base]
@@ -96,12 +139,47 @@ class Checkout(NamedTuple):
         return self.commit(name)
 
 
+def is_merged_as(request: dict[str, Any], commit: str) -> bool:
+    """Return whether a commit is the one that has brought a pull request into its target."""
+    return bool(request.get("merged")) and request.get("merge_commit_sha") == commit
+
+
+def head_of_change(event: dict[str, Any]) -> str | None:
+    """Return the head of the pull request that an event is about, "" if it is not told, or None."""
+    if request := event.get("pull_request"):
+        return str(request["head"].get("sha", ""))
+    if group := event.get("merge_group"):
+        return str(group.get("head_sha", ""))
+    for name in ("workflow_run", "check_suite", "check_run"):
+        run = event.get(name) or {}
+        if run.get("pull_requests") or run.get("event", "").startswith(EVENTS_OF_CHANGES):
+            return str(run.get("head_sha", ""))
+    is_named_so = os.environ.get("GITHUB_EVENT_NAME", "").startswith(EVENTS_OF_CHANGES)
+    return "" if is_named_so or "pull_request" in (event.get("issue") or {}) else None
+
+
+def require_change(event: dict[str, Any], checkout: Checkout, since: str) -> None:
+    """Raise SetupError unless what a workflow's own -since compares has the event's change."""
+    head, here = head_of_change(event), checkout.head()
+    start, *rest = re.split(r"\.\.\.?", since, maxsplit=1)
+    end = checkout.commit("".join(rest) or "HEAD")
+    if head is None or not end or is_merged_as(event.get("pull_request") or {}, end):
+        return
+    if not head:  # as after a comment, for which the default checkout is the default branch
+        if end == os.environ.get("GITHUB_SHA") or end == checkout.commit(start):
+            raise SetupError(LACKS_CHANGE)
+        return
+    if head == end or end == here and head in checkout.parents():
+        return
+    if checkout.is_shallow():
+        checkout.fetch("--unshallow", head)
+    if not (checkout.commit(head) and checkout.contains(end, head)):
+        raise SetupError(LACKS_CHANGE)
+
+
 def base_of(event: dict[str, Any], checkout: Checkout) -> str:
     """Return the base of a pull request or a merge group. Raise SetupError if there is none."""
-    here = checkout.commit("HEAD")
-    if not here:
-        raise SetupError("Git cannot read a checkout here. Add `actions/checkout` before this step."
-                         " If that has a `path`, set `directory` to it.")
+    here = checkout.head()
     if group := event.get("merge_group"):
         if here == group.get("head_sha", here):
             return checkout.fetched(group["base_sha"])
@@ -114,6 +192,8 @@ def base_of(event: dict[str, Any], checkout: Checkout) -> str:
         target = base.get("sha") or checkout.tip_of(base["ref"])
         if not target:
             raise SetupError(NOT_FETCHED)
+        if is_merged_as(request, here):  # perhaps by a squash, which lacks the head
+            return checkout.fetched(target)
         return checkout.branch_point(head, target, base.get("ref", ""))
     raise SetupError("This event has no base to compare with. Run on `pull_request` or"
                      " `merge_group`, or add `-since=REVISION` to `arguments`.")

@@ -6,6 +6,7 @@ import json
 import time
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 from http.client import HTTPException
 from typing import Any, NamedTuple
 from urllib.error import HTTPError
@@ -13,6 +14,8 @@ from urllib.request import Request, urlopen
 
 JOB_LOGIN = "github-actions[bot]"
 PAUSES = (1, 3)  # seconds before a request is tried again
+MAX_WAIT = 120  # seconds that all requests together wait for a rate limit to end
+MAX_WAITS = 3
 
 
 class ApiError(Exception):
@@ -23,6 +26,30 @@ class ApiError(Exception):
         self.status = status
 
 
+class RateLimit(ApiError):
+    """GitHub takes no request for some seconds."""
+
+    def __init__(self, status: int, seconds: float) -> None:
+        super().__init__(status)
+        self.seconds = seconds
+
+
+def error_of(reply: HTTPError) -> ApiError:
+    """Tell a rate limit from other refusals, by GitHub's page "Rate limits for the REST API"."""
+    after, reset = (reply.headers.get(name, "") for name in ("retry-after", "x-ratelimit-reset"))
+    is_used_up = reply.headers.get("x-ratelimit-remaining") == "0"
+    says_so = False
+    with suppress(OSError, HTTPException):
+        says_so = b"rate limit" in reply.read(1000).lower()
+    if not (reply.code == 429 or reply.code == 403 and (after or is_used_up or says_so)):
+        return ApiError(reply.code)
+    if after.isdecimal():
+        return RateLimit(reply.code, int(after))
+    if is_used_up and reset.isdecimal():
+        return RateLimit(reply.code, int(reset) - time.time())
+    return RateLimit(reply.code, 60)
+
+
 class Reply(NamedTuple):
     """The JSON of a response, and whether another page follows."""
 
@@ -30,7 +57,8 @@ class Reply(NamedTuple):
     has_more: bool
 
 
-class PullRequest(NamedTuple):
+@dataclass
+class PullRequest:
     """A pull request, and the way to reach it."""
 
     api: str
@@ -38,6 +66,8 @@ class PullRequest(NamedTuple):
     number: int
     token: str
     is_job_token: bool
+    waits: tuple[float, ...] = ()  # for rate limits
+    limit: RateLimit | None = None  # one that lasts too long, after which we send nothing
 
     @property
     def issues(self) -> str:
@@ -45,6 +75,20 @@ class PullRequest(NamedTuple):
         return f"repos/{self.repository}/issues"
 
     def send_once(self, method: str, path: str, body: str) -> Reply:
+        """Have a request carried out at most once. Each wait for a rate limit is longer."""
+        while not self.limit:
+            try:
+                return self.exchange(method, path, body)
+            except RateLimit as error:
+                pause = max(error.seconds, 2 * max(self.waits, default=0), 1)
+                if len(self.waits) == MAX_WAITS or sum(self.waits) + pause > MAX_WAIT:
+                    self.limit = error
+                else:
+                    self.waits += (pause,)
+                    time.sleep(pause)
+        raise self.limit
+
+    def exchange(self, method: str, path: str, body: str) -> Reply:
         """Make a request, with the text of a comment if there is one."""
         headers = {"Accept": "application/vnd.github+json", "Content-Type": "application/json",
                    "User-Agent": "minigraph"}
@@ -56,8 +100,8 @@ class PullRequest(NamedTuple):
                 return Reply(json.loads(response.read() or "{}"),
                              'rel="next"' in response.headers.get("Link", ""))
         except HTTPError as error:
-            error.close()
-            raise ApiError(error.code) from None
+            with error:
+                raise error_of(error) from None
         except (OSError, HTTPException, ValueError):
             raise ApiError(0) from None
 
@@ -87,8 +131,8 @@ class PullRequest(NamedTuple):
             return str(self.send("GET", "user").data["login"])
         return ""
 
-    def own_comments(self, marker: str) -> Iterator[str]:
-        """Yield the path of each comment that we have begun with a marker, oldest first."""
+    def own_comments(self) -> Iterator[tuple[str, str]]:
+        """Yield the path and the text of each comment that the token has written, oldest first."""
         login = self.login()
         for page in itertools.count(1):
             path = f"{self.issues}/{self.number}/comments?per_page=100&page={page}"
@@ -97,20 +141,18 @@ class PullRequest(NamedTuple):
                 user = comment.get("user") or {}
                 is_ours = (user.get("login") in (login, JOB_LOGIN) if login
                            else user.get("type") == "Bot")
-                if is_ours and (comment.get("body") or "").startswith(marker):
-                    yield f"{self.issues}/comments/{comment['id']}"
+                if is_ours:
+                    yield f"{self.issues}/comments/{comment['id']}", comment.get("body") or ""
             if not reply.has_more:
                 return
 
-    def keep_comment(self, marker: str, text: str) -> None:
-        """Make a text our only comment with a marker. One that cannot be edited is replaced."""
-        body = f"{marker}\n{text}"
-        outdated = list(self.own_comments(marker))
+    def keep_comment(self, body: str, outdated: list[str], may_edit: bool) -> None:
+        """Put a text in place of some comments: by an edit of the last, or else as a new one."""
         is_written = False
-        if outdated:
+        if outdated and may_edit:
             with suppress(ApiError):
                 self.send("PATCH", outdated[-1], body)
-                outdated.pop()
+                outdated = outdated[:-1]
                 is_written = True
         try:
             for path in outdated:

@@ -1,7 +1,6 @@
 """The step of action.yml: run the check once, and publish its report however it ends."""
 from __future__ import annotations
 
-import hashlib
 import html
 import json
 import os
@@ -18,12 +17,13 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from base_commit import Checkout, SetupError, base_of
-from pull_request import ApiError, PullRequest
+from base_commit import Checkout, SetupError, base_of, head_of_change, require_change, trust_workspace
+from job import Stamp, given, given_name, identity, marker_of, matrix, title, without_twins
+from pull_request import ApiError, PullRequest, RateLimit
 
 PROGRAM = Path(__file__).resolve().parents[1] / "main.py"
 VERDICTS = {"### 🟢": "pass", "### 🟡": "risk", "### 🔴": "fail"}  # by how a report begins
-MAX_NAME = 40  # characters; a report leaves some 500 of a comment's 65,536
+UNTOUCHED = re.compile(r"(?m)^No resource changes\. No stack is touched\.$")
 MAX_LOG = 20_000  # characters of error messages in the summary
 
 
@@ -37,9 +37,9 @@ class Outcome(NamedTuple):
     log: str = ""  # never for the comment, in which GitHub masks no secrets
 
 
-def given(name: str) -> str:
-    """Return an input of the action."""
-    return os.environ.get(f"INPUT_{name}", "").strip()
+NO_CHANGE = ("This event is about no pull request, so nothing is checked."
+             " To check it, add `-since=REVISION` to `arguments`.")
+SKIPPED = Outcome(0, "skipped", f"### minigraph is skipped\n\n{NO_CHANGE}\n")
 
 
 def failure(problem: str, log: str = "") -> Outcome:
@@ -48,16 +48,27 @@ def failure(problem: str, log: str = "") -> Outcome:
     return Outcome(1, "error", report, problem, log)
 
 
+def further_arguments() -> list[str]:
+    """Return the words of the input "arguments"."""
+    try:
+        return shlex.split(given("ARGUMENTS"))
+    except ValueError:
+        raise SetupError("The input `arguments` has an unfinished quote or escape.") from None
+
+
+def given_since() -> str | None:
+    """Return the value of the last -since among those, if there is one."""
+    values = re.findall("\0--?since[=\0]([^\0]*)", "\0".join(["", *further_arguments(), ""]))
+    return values[-1] if values else None
+
+
 def command_line(event: dict[str, Any], token: str) -> list[str]:
     """Return the arguments of minigraph that the inputs and the event stand for."""
     directory = given("DIRECTORY") or "."
     if not os.path.isdir(directory):
         raise SetupError("The input `directory` names no directory. Add `actions/checkout`"
                          " before this step, and give a path from the workspace.")
-    try:
-        further = shlex.split(given("ARGUMENTS"))
-    except ValueError:
-        raise SetupError("The input `arguments` has an unfinished quote or escape.") from None
+    further = further_arguments()
     options = {word.lstrip("-").partition("=")[0] for word in further if word.startswith("-")}
     if options & {"format", "json"}:
         raise SetupError("The report is Markdown. Take `-format` and `-json` out of `arguments`.")
@@ -65,8 +76,12 @@ def command_line(event: dict[str, Any], token: str) -> list[str]:
         raise SetupError("The input `get` must be `true` or `false`.")
     words = [f"-chdir={directory}", "review", "-committed", "-format=markdown",
              f"-fail-on={given('FAIL_ON') or 'risk'}"]
-    if "since" not in options:
-        words.append(f"-since={base_of(event, Checkout(directory, token))}")
+    trust_workspace(directory)
+    checkout, since = Checkout(directory, token), given_since()
+    if since is None:
+        words.append(f"-since={base_of(event, checkout)}")
+    else:
+        require_change(event, checkout, since)
     if given("PLANS"):
         words.append(f"-plan={given('PLANS')}")
     if given("GET").lower() == "true":
@@ -89,6 +104,8 @@ def review(words: list[str]) -> Outcome:
 def check(event: dict[str, Any], token: str) -> Outcome:
     """Return an outcome whatever happens, since an older comment must not stand."""
     try:
+        if head_of_change(event) is None and given_since() is None:
+            return SKIPPED
         return review(command_line(event, token))
     except SetupError as error:
         return failure(str(error))
@@ -110,21 +127,9 @@ def commands_stopped() -> Iterator[None]:
         print(f"\n::{word}::", flush=True)
 
 
-def comment_name() -> str:
-    """Return what tells this use of the action from others, if anything does."""
-    return "" if given("COMMENT").lower() in ("true", "false") else given("COMMENT")
-
-
-def marker_of(name: str) -> str:
-    """Return the hidden first line by which the next run finds a comment."""
-    if not name:
-        return "<!-- minigraph -->"
-    return f"<!-- minigraph {hashlib.sha256(name.encode()).hexdigest()[:16]} -->"
-
-
 def framed(outcome: Outcome) -> str:
     """Return a report, below its name and what its heading does not tell."""
-    name = re.sub(r"[`\s]+", " ", comment_name())[:MAX_NAME]
+    name = title()
     parts = [f"`{name}`"] if name else []
     if outcome.verdict == "pass" and outcome.status:
         parts.append("🔴 **The check fails with `-strict`,** since some parts are unchecked.")
@@ -149,6 +154,22 @@ def write_files(outcome: Outcome) -> None:
     append("GITHUB_STEP_SUMMARY", framed(outcome) + log)
 
 
+def put_comment(place: PullRequest, request: dict[str, Any], outcome: Outcome) -> None:
+    """Put an outcome in place of this job's last one, or of that of a version before 1.22.0."""
+    marker = marker_of(identity(request))
+    comments = dict(place.own_comments())
+    own = without_twins({path: body for path, body in comments.items() if body.startswith(marker)})
+    older = [path for path, body in comments.items() if body.startswith(marker_of(given_name()))]
+    is_idle = not outcome.status and UNTOUCHED.search(outcome.report)
+    if is_idle and not (own or older):
+        return
+    head = request["head"].get("sha", "")
+    footer = head and f"\n<sub>minigraph, for commit {head[:7]}</sub>\n"
+    # Several legs may take an older comment for theirs at the same moment, so none edits it.
+    place.keep_comment(f"{marker}\n{framed(outcome)}{footer}\n{Stamp.of_this_job()}\n", older + own,
+                       may_edit=bool(own) or not matrix())
+
+
 def write_comment(event: dict[str, Any], token: str, outcome: Outcome) -> None:
     """Bring the comment up to date, or say in the log and the summary why it is not."""
     request = event["pull_request"]
@@ -159,14 +180,15 @@ def write_comment(event: dict[str, Any], token: str, outcome: Outcome) -> None:
     if head and not outcome.status and place.has_moved_on(head):
         print("::notice::The pull request has a newer commit, so this pass is not posted.")
         return
-    footer = head and f"\n<sub>minigraph, for commit {head[:7]}</sub>\n"
     try:
-        place.keep_comment(marker_of(comment_name()), framed(outcome) + footer)
+        put_comment(place, request, outcome)
     except ApiError as error:
         text = f"Could not update the comment ({error}), so any older one is out of date."
         source = (request["head"].get("repo") or {}).get("full_name", place.repository)
         level = "warning"
-        if error.status == 403 and source != place.repository:
+        if isinstance(error, RateLimit):
+            text += " GitHub's rate limit is reached. Run the job again later."
+        elif error.status == 403 and source != place.repository:
             level, text = "notice", "A fork cannot comment, so the report is only in the summary."
         elif error.status in (403, 404):
             text += " Add `pull-requests: write` to `permissions`, or set `comment: false`."
@@ -181,13 +203,16 @@ def main() -> int:
     with commands_stopped():
         outcome = check(event, token)
         print(outcome.report)
+    if outcome is SKIPPED:
+        print(f"::notice::{NO_CHANGE}")
     if outcome.status:
         reason = outcome.problem or "The job summary has the report."
         print(f"::error::minigraph ended with exit code {outcome.status}. {reason}")
     try:
         write_files(outcome)
     finally:
-        if event.get("pull_request") and given("COMMENT").lower() != "false":
+        is_open = event.get("pull_request") and event.get("action") != "closed"
+        if is_open and given("COMMENT").lower() != "false":
             write_comment(event, token, outcome)
     return outcome.status
 

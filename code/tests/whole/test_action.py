@@ -29,7 +29,7 @@ class InJob(unittest.TestCase):
         self.hub = GitHub(self.scratch)
         self.addCleanup(self.hub.close)
         self.hub.push("main", {"main.tf": bucket("a"), "other/main.tf": bucket("x")})
-        self.hub.push("topic", {"README.md": "new"})
+        self.hub.push("topic", {"new.tf": 'resource "terraform_data" "new" {}\n'})
         self.hub.push("main", {"other/main.tf": bucket("y")})
         self.push({})
 
@@ -120,8 +120,30 @@ class TheBase(InJob):
     def test_another_event_has_to_name_it(self):
         self.push(LOSS, depth=2)
         self.event = {}
-        self.assertEqual([(1, "error"), (2, "fail")],
+        self.assertEqual([(0, "skipped"), (2, "fail")],
                          [self.step(), self.step(arguments="-since HEAD^")])
+
+    def test_but_one_that_is_about_a_pull_request_is_neither_skipped_nor_passed_unchecked(self):
+        self.push(LOSS, branch="main", depth=0)
+        head = self.event["pull_request"]["head"]["sha"]
+        for event in (self.event, {"issue": {"pull_request": {}}}, {"workflow_run": {"event": "pull_request", "head_sha": head}}):
+            self.event = event
+            self.assertEqual([(1, "error")] * 2, [self.step(), self.step(arguments="-since=origin/main...")])
+        self.assertEqual((2, "fail"), self.step(arguments=f"-since=origin/main...{head}"))
+
+    def test_a_squashed_pull_request_has_one_when_it_is_closed_and_its_comment_stays(self):
+        self.hub.add_comment(GREEN, JOB)
+        self.event["action"] = "closed"
+        self.event["pull_request"].update(merged=True, merge_commit_sha=self.hub.push("main", LOSS))
+        self.hub.check_out("main")
+        self.assertEqual(((2, "fail"), [GREEN]), (self.step(), self.hub.bodies()))
+
+    def test_in_a_container_only_the_workspace_is_trusted_and_nothing_is_stored(self):
+        (self.scratch / "elsewhere").mkdir()
+        for workspace, verdict in ((self.hub.clone, "pass"), (self.scratch, "pass"), (self.scratch / "elsewhere", "error")):
+            self.hub.variables.update(GIT_TEST_ASSUME_DIFFERENT_OWNER="1", GITHUB_WORKSPACE=str(workspace))
+            self.assertEqual(verdict, self.step()[1])
+        self.assertFalse((self.scratch / ".gitconfig").exists())
 
 
 class TheComment(InJob):
@@ -141,6 +163,35 @@ class TheComment(InJob):
         self.push(LOSS)
         self.step(comment="a")
         self.assertEqual("🟢🟢🔴", self.signs())
+
+    def test_each_job_and_leg_keeps_its_own_and_names_itself(self):
+        self.hub.add_comment(GREEN, JOB)
+        for _ in range(2):
+            self.push(LOSS)
+            for job, stage in (("plan", "dev"), ("plan", "prod"), ("lint", "dev")):
+                matrix = {"stage": stage, "tag": self.event["pull_request"]["head"]["sha"][:8]}
+                self.hub.variables.update(GITHUB_JOB=job, JOB_MATRIX=json.dumps(matrix))
+                self.step()
+        self.assertEqual(["plan (dev", "plan (prod", "lint (dev"], [re.search("`([^,]*)", each)[1] for each in self.hub.bodies()])
+
+    def test_so_do_two_calls_of_a_reusable_workflow(self):
+        for run, job in ((1, 1), (1, 2), (2, 3), (2, 4)):
+            self.hub.variables.update(GITHUB_RUN_ID=str(run), JOB_CONTEXT=json.dumps({"check_run_id": job}))
+            self.step()
+        self.assertEqual(["2//3", "2//4"], re.findall(r"run (\S+) -->", "".join(self.hub.bodies())))
+
+    def test_a_change_that_touches_no_stack_only_updates_an_older_one(self):
+        self.assertEqual(((0, "pass"), ""), (self.step(arguments="other", plans="."), self.signs()))
+        self.hub.add_comment(GREEN.replace("🟢", "🔴"), JOB)
+        self.step(arguments="other")
+        self.assertEqual("🟢", self.signs())
+
+    def test_a_short_rate_limit_is_waited_for_and_a_long_one_is_named(self):
+        self.hub.limits = [(403, {"x-ratelimit-remaining": "0", "x-ratelimit-reset": "9999999999"}), (429, {"retry-after": "1"})]
+        self.step()
+        self.assertEqual((True, False, 1), ("rate limit" in self.log, "permissions" in self.log, len(self.hub.limits)))
+        self.step()
+        self.assertEqual("🟢", self.signs())
 
     def test_the_token_of_a_person_or_an_app_keeps_one_too(self):
         for kind in ("User", "Bot"):

@@ -173,14 +173,11 @@ class PastedRecipes(Committed):
         self.assertEqual({"default": ["tags"], "variables": False},
                          self.recipe("ci.md", "CI_MERGE_REQUEST")["minigraph"]["inherit"])
 
-    def test_the_step_for_private_modules_works_in_a_merge_queue(self) -> None:
+    def test_the_step_for_private_modules_gives_git_the_token(self) -> None:
         step, = self.recipe("modules.md", "MODULES_TOKEN")
-        self.assertIn("merge_group.base_sha", step["env"]["QUEUED_ON"])
-        for name in "ab":
-            self.commit({"main.tf": f'resource "aws_s3_bucket" "a" {{ bucket = "{name}" }}'})
-        home = self.path(".git")
-        ran = self.shell(step["run"], QUEUED_ON="HEAD~1", GITHUB_BASE_REF="", HOME=home, GIT_CONFIG_GLOBAL=f"{home}/global")
-        self.assertEqual(2, ran.returncode, ran.stderr)
+        env = {name: re.sub(r"\$\{\{.*\}\}", "made-up", str(value)) for name, value in step["env"].items()}
+        ran = self.shell("git ls-remote --get-url https://github.com/acme/modules.git", **env)
+        self.assertEqual("https://x-access-token:made-up@github.com/acme/modules.git\n", ran.stdout)
 
 
 class FrontMatter(unittest.TestCase):

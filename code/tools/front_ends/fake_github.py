@@ -46,6 +46,7 @@ class GitHub(HTTPServer):
         self.user = JOB  # whose the token is
         self.is_read_only = False
         self.faults: dict[str, int] = {}  # the status for the next request with a method
+        self.limits: list[tuple[int, dict[str, str]]] = []  # the status and headers for the next ones
         self.variables = {"GITHUB_SERVER_URL": self.url, "GITHUB_API_URL": f"{self.url}/api/v3",
                           "GITHUB_REPOSITORY": "acme/live"}
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(scratch), "no_proxy": "*",
@@ -134,6 +135,9 @@ class Handler(BaseHTTPRequestHandler):
             self.reply(401)
         elif not is_api:
             self.answer_git(path, query, data)
+        elif self.server.limits:
+            status, headers = self.server.limits.pop(0)
+            self.reply(status, {"message": "API rate limit exceeded"}, headers)
         elif self.command in self.server.faults:
             self.reply(self.server.faults.pop(self.command))
         elif self.server.is_read_only and self.command != "GET":

@@ -39,6 +39,30 @@ SHOW_OUTPUTS = """\
         run: echo "outputs $VERDICT $(head -n 1 "$REPORT")"
 """
 
+TEAM_WORKFLOW = """\
+on: [push, pull_request]
+jobs:
+  plan:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      max-parallel: 1
+      matrix:
+        stage: STAGES
+    defaults:
+      run:
+        working-directory: envs/${{ matrix.stage }}
+    steps:
+      - uses: actions/checkout@v7
+      - run: tofu init && tofu plan -var=stage=${{ matrix.stage }} -out=tfplan
+      - uses: OWNER/minigraph/code/action@COMMIT
+        with:
+          plans: envs/*/tfplan
+          arguments: envs/${{ matrix.stage }}
+      - if: github.event_name == 'push'
+        run: tofu apply tfplan
+"""
+
 
 def store(trigger):
     """Return a stack of which only a plan can tell whether another trigger replaces it."""
@@ -66,11 +90,12 @@ class Runner(unittest.TestCase):
 
     def act(self, workflow, event, status):
         """Run a workflow in the checkout that it asks for. Its first failing step must end with this status."""
+        name = next((each for each in ("merge_group", "pull_request") if each in event), "push")
         self.hub.check_out(depth=0 if "fetch-depth: 0" in workflow else 1)
         (self.scratch / "workflow.yml").write_text(workflow)
         (self.scratch / "event.json").write_text(json.dumps(event))
         done = subprocess.run(
-            ["act", "merge_group" if "merge_group" in event else "pull_request", "--json", "-s", f"GITHUB_TOKEN={TOKEN}",
+            ["act", name, "--json", "-s", f"GITHUB_TOKEN={TOKEN}",
              "-W", self.scratch / "workflow.yml", "-e", self.scratch / "event.json", "-P", "ubuntu-latest=-self-hosted",
              "--no-cache-server", "--container-daemon-socket", "-", "--action-offline-mode",
              f"--local-repository=OWNER/minigraph@COMMIT={self.scratch}/ours",
@@ -146,7 +171,8 @@ class TheActionInAShallowClone(Runner):
 
     def test_two_uses_keep_a_comment_each(self):
         for name, status, signs in (("n", 0, "🟢🟢"), ("m", 2, "🔴🟢")):
-            self.push({"network/main.tf": bucket(name)}, status, TWO_USES)
+            new = {f"{stack}/new.tf": 'resource "terraform_data" "new" {}' for stack in ("network", "data")}
+            self.push({"network/main.tf": bucket(name), **new}, status, TWO_USES)
             self.assertEqual([*signs], re.findall("(?m)^### (.)", "".join(self.hub.bodies())))
 
 
@@ -201,6 +227,20 @@ class TheJobsWithPlans(Runner):
         self.hub.push("main", {})
         self.push({}, 2, PLANNING_WORKFLOW)
         self.assertRegex(self.comment(), r"prod \| plan .*🔴.*\n.*dev \| plan .*🟢")
+
+    def test_in_a_matrix_a_red_comment_stands_whichever_leg_ends_last_and_a_push_applies(self):
+        self.begin({f"envs/{name}/main.tf": store("var.stage") for name in ("dev", "prod")},
+                   "for name in dev prod; do tofu -chdir=envs/$name apply -auto-approve -var=stage=$name; done")
+        edits = {"envs/dev/main.tf": store("lower(var.stage)"), "envs/prod/main.tf": store("upper(var.stage)")}
+        for stages in (["dev", "prod"], ["prod", "dev"]):
+            workflow = TEAM_WORKFLOW.replace("STAGES", json.dumps(stages))
+            self.push(edits, 2, workflow)
+            self.assertEqual(stages, [*dict.fromkeys(re.findall(r"`envs/(\w+)` \| plan", self.log))])
+            self.assertEqual([("dev", "🟢"), ("prod", "🔴")],
+                             sorted(re.findall(r"plan \((\w+)\)`\s+### (.)", "".join(self.hub.bodies()))))
+        comments = self.hub.bodies()
+        self.act(workflow, {"ref": "refs/heads/main"}, 0)
+        self.assertEqual((2, comments), (self.log.count("Apply complete!"), self.hub.bodies()))
 
     def test_a_failed_plan_fails_the_job_and_the_comment_says_so(self):
         self.begin_with_two_environments()

@@ -1,0 +1,103 @@
+"""Tell this use of the action from those in other jobs and legs, each of which has a comment."""
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import re
+from typing import Any, NamedTuple
+
+MAX_NAME = 80  # characters; a report leaves some 500 of a comment's 65,536
+
+
+def given(name: str) -> str:
+    """Return an input of the action."""
+    return os.environ.get(f"INPUT_{name}", "").strip()
+
+
+def context(name: str) -> dict[str, Any]:
+    """Return a context of the workflow, which action.yml hands over as JSON."""
+    return json.loads(os.environ.get(name) or "null") or {}
+
+
+def matrix() -> dict[str, Any]:
+    """Return the values of this leg. act has them only for the default of an input."""
+    return context("JOB_MATRIX") or context("INPUT_MATRIX")
+
+
+def given_name() -> str:
+    """Return the name in the input "comment", if it has one."""
+    return "" if given("COMMENT").lower() in ("true", "false") else given("COMMENT")
+
+
+def title() -> str:
+    """Return what a comment calls its job, as in "infra / plan (prod)"."""
+    names = os.environ.get("GITHUB_WORKFLOW"), os.environ.get("GITHUB_JOB")
+    job = given_name() or " / ".join(os.path.basename(each) for each in names if each)
+    values = (value for each in matrix().values()
+              for value in (each.values() if isinstance(each, dict) else [each]))
+    leg = ", ".join(str(each) for each in values if each != job)
+    text = f"{job[-MAX_NAME // 2:]} ({leg})" if leg else job
+    return re.sub(r"[`\s]+", " ", text)[:MAX_NAME]
+
+
+def marker_of(name: str) -> str:
+    """Return the hidden first line by which the next run finds a comment."""
+    if not name:
+        return "<!-- minigraph -->"
+    return f"<!-- minigraph {hashlib.sha256(name.encode()).hexdigest()[:16]} -->"
+
+
+def identity(request: dict[str, Any]) -> str:
+    """Return all that sets this use apart, without what changes from one push to the next."""
+    workflow = os.environ.get("GITHUB_WORKFLOW_REF", "").partition("@")[0]
+    inputs = [given_name()] if given_name() else [
+        given("DIRECTORY") or ".", given("PLANS").replace(os.environ.get("RUNNER_TEMP", ""), ""),
+        re.sub(r"-+since[= ]+\S+", "", given("ARGUMENTS")).strip()]
+    text = json.dumps([workflow or os.environ.get("GITHUB_WORKFLOW"), os.environ.get("GITHUB_JOB"),
+                       matrix(), os.environ.get("TF_WORKSPACE"), *inputs],
+                      sort_keys=True).replace(os.environ.get("GITHUB_WORKSPACE", ""), "")
+    changing = [request["head"].get("sha", ""), request["base"].get("sha", ""),
+                os.environ.get("GITHUB_SHA", ""), os.environ.get("GITHUB_RUN_ID", "")]
+    for word in sorted(re.findall("[0-9a-f]{7,}", text), key=len, reverse=True):
+        if any(each.startswith(word) for each in changing):
+            text = text.replace(word, "")
+    return text
+
+
+class Stamp(NamedTuple):
+    """Which job of which run has written a comment.
+
+    Two calls of a reusable workflow can have one ``identity``. Only this tells them apart.
+    """
+
+    run: str = ""
+    attempt: str = ""
+    job: str = ""
+
+    @staticmethod
+    def of_this_job() -> Stamp:
+        """Return our own. An Enterprise Server may not tell the number of the job."""
+        return Stamp(os.environ.get("GITHUB_RUN_ID", ""), os.environ.get("GITHUB_RUN_ATTEMPT", ""),
+                     str(context("JOB_CONTEXT").get("check_run_id") or ""))
+
+    @staticmethod
+    def of_comment(body: str) -> Stamp:
+        """Return the one in the last line of a comment."""
+        found = re.search(r"<!-- run (\d*)/(\d*)/(\d*) -->\s*\Z", body)
+        return Stamp(*found.groups()) if found else Stamp()
+
+    def __str__(self) -> str:
+        return f"<!-- run {'/'.join(self)} -->"
+
+
+def without_twins(comments: dict[str, str]) -> list[str]:
+    """Return the paths of some comments with our marker, but none that another job may own.
+
+    Another job of this attempt owns its comment. After a rerun, we cannot tell several apart.
+    """
+    own = Stamp.of_this_job()
+    stamps = {path: Stamp.of_comment(body) for path, body in comments.items()}
+    of_run = [path for path, each in stamps.items() if each.run == own.run and each.job != own.job]
+    return [path for path, each in stamps.items()
+            if path not in of_run or len(of_run) == 1 and each.attempt != own.attempt]
