@@ -687,6 +687,30 @@ def commit_all(directory: Path) -> None:
         subprocess.run(["git", "-C", str(directory), *words.split()], check=True)
 
 
+def bench_declared(options: argparse.Namespace) -> list[str]:
+    """Print what order and the check take for a declared order with two steps of 100 and of 1,000 stacks."""
+    commands = "order", "review -since=HEAD"
+    took = {}
+    for size in (100, 1000):
+        with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
+            top = Path(name)
+            (top / ".minigraph.hcl").write_text('order { stacks = ["base/*", "apps/*"] }\n')
+            for stack in (top / step / f"s{i}" for step in ("base", "apps") for i in range(size)):
+                stack.mkdir(parents=True)
+                (stack / "main.tf").write_text('resource "terraform_data" "a" {}\n')
+            commit_all(top)
+            (top / "base/s0/read.tf").write_text('data "terraform_remote_state" "a" {\n  backend = "local"\n'
+                                                 '  config = { path = "../../apps/s0/terraform.tfstate" }\n}\n')
+            for words in commands:
+                runs = [measure(minigraph_command(top, words), top, allowed=(0, 2)) for _ in range(options.runs)]
+                took[words, size] = min(each.processor for each in runs), min(each.mebibytes for each in runs)
+    print("\nTwo declared steps, with one edge against them")
+    print_table(("command", "stacks in a step", "processor seconds", "MiB"),
+                [(words, f"{size:,}", f"{seconds:.2f}", f"{memory:.0f}") for (words, size), (seconds, memory) in took.items()])
+    return [f"{words}: ten times the declared stacks take over 12 times the time or memory" for words in commands
+            if any(large > 12 * small for small, large in zip(took[words, 100], took[words, 1000]))]
+
+
 def bench_forecast(options: argparse.Namespace) -> list[str]:
     """Print what a forecast takes beside order, for an edit that replaces a few objects and one that replaces all."""
     missed, rows = [], []
@@ -1095,7 +1119,7 @@ def bench_plans(options: argparse.Namespace) -> list[str]:
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "walk": bench_walk, "reduction": bench_reduction, "sleeps": bench_sleeps, "questions": bench_questions,
     "joins": bench_joins, "stacks": bench_stacks,
-    "lookups": bench_lookups, "forecast": bench_forecast, "edits": bench_edits,
+    "lookups": bench_lookups, "declared": bench_declared, "forecast": bench_forecast, "edits": bench_edits,
     "repositories": bench_repositories, "layout": bench_layout, "page": bench_page, "startup": bench_startup,
     "modules": bench_modules, "work": bench_work, "values": bench_values, "platform": bench_platform,
     "units": bench_units, "plans": bench_plans}

@@ -154,7 +154,7 @@ class EveryAnswerHasTheEdge(Monorepo):
     def test_order_has_it_in_both_directions_and_says_what_it_has_followed(self):
         self.assertIn("wave 1: base\nwave 2: app", self.done("order"))
         self.assertIn("wave 1: app (destroy)\n", self.done("order", "-destroy"))
-        self.assertIn("passed by hand", self.done("order"))
+        self.assertIn("are not visible", self.done("order"))
 
     def test_why_shows_both_blocks_and_no_advice(self):
         self.assertEqual('Likely, as app looks up what base creates: app | data.aws_ssm_parameter.a: name = "/shop/port"'

@@ -34,7 +34,7 @@ class Many(Stacks):
         return " ".join(sorted(getattr(main.stacks_below(self.directory), "deps", {})))
 
 
-FOLLOWED = "This follows remote states, lookups and backends, but no value passed by hand.\n"
+FOLLOWED = "IDs copied between stacks are not visible. Declare that order in .minigraph.hcl.\n"
 
 
 class Fixture(Stacks):

@@ -193,7 +193,7 @@ class WhatIsAStack(Specs):
         self.says(self.told("order", "-all"), """
             wave 1: my-module, z
             critical path (1 step): my-module
-            This follows remote states, lookups and backends, but no value passed by hand.
+            IDs copied between stacks are not visible. Declare that order in .minigraph.hcl.
             Skipped, as they are no root modules:
                 examples/b: an example, test data or fragments to copy, without a backend
                 test: an example, test data or fragments to copy, without a backend
@@ -210,7 +210,7 @@ class WhatIsAStack(Specs):
             "b/x.tfvars": "", "b/env/y.tfvars": "", "z/x.tfvars": ""}), """
             wave 1: a, b, z
             critical path (1 step): a
-            This follows remote states, lookups and backends, but no value passed by hand.
+            IDs copied between stacks are not visible. Declare that order in .minigraph.hcl.
             These stacks appear once, not once per workspace or variable file:
                 a
                 b""")

@@ -274,6 +274,26 @@ class TheJobsWithPlans(Runner):
         self.assertTrue((self.scratch / "plans/live/app/tfplan.tfplan").exists())
 
 
+class TheScriptThatAppliesTheWaves(Runner):
+
+    def test_it_stops_at_a_failure_and_with_the_block_applies_and_destroys(self):
+        script, = re.findall(r"(?s)```bash\n(.*?)```", (CODE.parent / "outputs/docs/monorepos.md").read_text())
+        stack = """resource "terraform_data" "a" {
+              provisioner "local-exec" { command = "test -e ../NEEDS && touch made" }
+              provisioner "local-exec" {
+                when    = destroy
+                command = "test -e ../NEEDS && rm made"
+              }
+            }"""
+        needs = {"network": "all.sh", "my cluster": "network/made", "app": "my*/made"}
+        self.hub.push("main", {"all.sh": script, **{f"{name}/main.tf": stack.replace("NEEDS", needs[name]) for name in needs}})
+        block = 'order { stacks = ["network", "my cluster", "app"] }'
+        for settings, option, status, made in (("", "", 1, 0), (block, "", 0, 3), (block, "-destroy", 0, 0)):
+            self.hub.push("main", {".minigraph.hcl": settings})
+            self.shell(f"bash all.sh {option}", status, TF_CLI_ARGS_apply="-auto-approve")
+            self.assertEqual(made, len([*self.hub.origin.glob("*/made")]))
+
+
 def leave_the_network():
     """Start anew with nothing but loopback, where the system allows that."""
     inside = "unshare --map-root-user --net sh -c 'ip link set lo up && exec \"$@\"' sh"

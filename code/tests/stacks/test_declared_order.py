@@ -1,0 +1,201 @@
+"""A team states the order of its stacks, and the code is held against it."""
+from __future__ import annotations
+
+import itertools
+import json
+import random
+import re
+import shutil
+
+from native import Committed, block
+from stacks.test_lookups_between_stacks import ASKS, MAKES
+from support import main, run, unwrapped
+
+
+def reads(name):
+    return block(f"data.terraform_remote_state.{re.sub('[^a-z]', '_', name)}", 'backend = "s3"',
+                 f'config = {{ bucket = "states", key = "{name}" }}')
+
+
+def stack(name, *needs):
+    backend = block("terraform", block('backend "s3"', 'bucket = "states"', f'key = "{name}"'))
+    return backend + block("terraform_data.a") + "".join(map(reads, needs))
+
+
+def order(*steps, within=""):
+    return block("order", within and f'within = "{within}"', f"stacks = {json.dumps(steps)}")
+
+
+def repository(settings, names="net dns apps/blog apps/shop", **more):
+    return {".minigraph.hcl": settings, **{f"{name}/main.tf": stack(name) + more.get(name, "") for name in names.split()}}
+
+
+USUAL = order("net", "dns", "apps/*")
+
+
+class Declaring(Committed):
+
+    def waves(self, *words, inside=""):
+        found = json.loads(run(self.path(inside), "order", "-json", *words).out)["waves"]
+        return " | ".join(" ".join(each) for each in found).replace(" (destroy)", "")
+
+    def why(self, *words):
+        ran = self.run_main("why", *words)
+        return ran.status, unwrapped(ran.out)
+
+
+class TheWavesFollowIt(Declaring):
+
+    def test_in_an_apply_and_a_destroy(self):
+        self.files(repository(USUAL))
+        self.assertEqual(["net | dns | apps/blog apps/shop", "apps/blog apps/shop | dns | net"],
+                         [self.waves(), self.waves("-destroy")])
+
+    def test_a_stack_is_in_its_first_step(self):
+        self.files(repository(order(["net", "apps/shop"], "**")))
+        self.assertEqual("apps/shop net | apps/blog dns", self.waves())
+
+    def test_through_a_step_outside_the_directory(self):
+        self.commit(repository(order("apps/shop", "net") + order("net", "apps/blog")))
+        self.assertEqual("shop | blog", self.waves(inside="apps"))
+        self.assertIn(".minigraph.hcl:", run(self.path("apps"), "why", "blog", "shop").out)
+
+    def test_and_through_one_that_a_change_does_not_touch_which_is_no_dependent(self):
+        self.commit(repository(USUAL))
+        self.files({f"{name}/more.tf": block("terraform_data.b") for name in ("net", "apps/shop")})
+        answer = json.loads(self.done("order", "-json", "-since=HEAD"))
+        self.assertEqual(([["net"], ["apps/shop"]], []), (answer["waves"], answer["dependents"]))
+        self.assertEqual([True], [each["declared"] for each in json.loads(self.done("graph", "-json", "-since=HEAD"))["edges"]])
+
+    def test_a_likely_edge_against_it_gives_way_and_one_along_it_is_confirmed(self):
+        self.files(repository(USUAL, net=ASKS, dns=MAKES))
+        self.assertEqual(("net | dns | apps/blog apps/shop", 1), (self.waves(), self.why("net", "dns")[0]))
+        self.assertIn("declares the opposite", self.run_main("order").err)
+        self.files(repository(USUAL, net=MAKES, dns=ASKS))
+        self.assertRegex(str(self.why("dns", "net")), r"\(0, .*aws_ssm_parameter")
+
+    def test_a_sure_one_wins_with_a_warning(self):
+        self.files(repository(USUAL, net=reads("apps/shop")))
+        self.assertEqual("dns | apps/shop | net | apps/blog", self.waves())
+        self.assertIn("The waves follow the code", unwrapped(self.run_main("order").err))
+
+    def test_why_gives_the_reason_of_the_code_or_else_the_line(self):
+        self.files(repository(order("net", "apps/*"), dns=reads("net"), **{"apps/shop": reads("dns")}))
+        self.assertNotIn("declared", self.why("apps/shop", "net")[1])
+        for words in (["apps/blog", "net"], ["-destroy", "net", "apps/blog"]):
+            self.assertRegex(self.why(*words)[1], r"Yes.*the declared order \(\S*.minigraph.hcl:1\)")
+
+    def test_every_format_tells_its_edges_from_the_others(self):
+        self.files(repository(USUAL, dns=reads("net")))
+        for words in ([], ["-type=plan-destroy"]):
+            edges = json.loads(self.done("graph", "-json", *words))["edges"]
+            self.assertEqual([False, True, True], sorted("declared" in each for each in edges))
+            for form, sign in (("dot", "dashed"), ("mermaid", "declared order"), ("svg", "declared order"),
+                               ("html", "the declared order")):
+                self.assertIn(sign, self.done("graph", f"-format={form}", *words))
+
+    def test_wide_steps_meet_in_one_point_of_a_picture(self):
+        self.files(repository(order("a*", "b*"), "a1 a2 a3 a4 b1 b2 b3 b4"))
+        self.assertEqual(8, self.done("graph", "-format=mermaid").count("-.->"))
+
+    def test_the_law_of_the_waves(self):
+        draw = random.Random(179)
+        for _ in range(40):
+            names = [f"{place}/{name}" for place in "xy" for name in "abcde" if place == "x" or draw.random() < .7]
+            edges = {(one, two) for one, two in itertools.combinations(draw.sample(names, len(names)), 2)
+                     if one[0] == two[0] and draw.random() < .2}
+            step = {name: draw.randrange(3) for name in draw.sample("abcde", 4)}
+            steps = [[name for name in step if step[name] == number] for number in sorted({*step.values()})]
+            shutil.rmtree(self.directory)
+            self.files({".minigraph.hcl": order(*steps, within="*"),
+                        **{f"{name}/main.tf": stack(name, *(two for one, two in edges if one == name)) for name in names}})
+            declared = {(one, two) for one in names for two in names
+                        if one[0] == two[0] and step.get(one[2], -1) > step.get(two[2], 9)}
+            opposed = main.loop_edges({name: {two for one, two in edges | declared if one == name} for name in names})
+            apply, destroy = ({name: at for at, wave in enumerate(self.waves(*words).split("|")) for name in wave.split()}
+                              for words in ([], ["-destroy"]))
+            drawn = {(each["address"], each["needs"]) for each in json.loads(self.done("graph", "-json", "-full"))["edges"]}
+            for one, two in edges | declared - opposed | drawn:
+                self.assertEqual((True, True, one[0]), (apply[one] > apply[two], destroy[one] < destroy[two], two[0]),
+                                 (one, two, steps, edges))
+            self.assertEqual(2 if opposed else 0, self.run_main("review").status)
+
+
+class AMistakeIsAnErrorWithItsLine(Declaring):
+
+    def test_whatever_it_is(self):
+        for text, words in ((order("net", "dsn"), '"dsn" matches no stack'), (order("net", "apps"), 'mean "apps/**"'),
+                            (order("net", within="envs/*"), '"envs/*" matches no'), (order("net", 1), "list of steps"),
+                            (order([["net"]]), "list of steps"), ('order { stacks = "net" }', "list of steps"),
+                            ("order {}", "list of steps"), ('order = ["net"]', "Invalid order block"),
+                            ('order { within = ["a"] }', "one path"), (order("../net"), "leaves the repository"),
+                            (USUAL + order("apps/shop", "net"), "contradict each other")):
+            self.files(repository(text))
+            self.assertRegex(told := unwrapped(self.refused("order")), r"minigraph\.hcl line \d")
+            self.assertIn(words, told)
+
+
+class TheCheckGuardsIt(Declaring):
+
+    def conflicts(self, files, *words):
+        self.answer = self.reviewed(files, *words)[1]
+        return [(each["rule"], each["address"], each["needs"]) for each in self.answer["findings"]]
+
+    def paste(self):
+        paste = self.answer["findings"][0]["paste"][-1]
+        lines = self.text(paste["file"]).splitlines(True)
+        lines.insert(max(0, (paste["line"] or 0) - 1), paste["text"].replace("REASON", "We mean it.") + "\n")
+        self.files({paste["file"]: "".join(lines)})
+
+    def test_a_new_read_of_a_later_stack_fails_with_both_lines(self):
+        self.commit(repository(USUAL))
+        self.assertEqual([("declared-order", "net", "apps/shop")], self.conflicts({"net/read.tf": reads("apps/shop")}))
+        for words in (["-format=markdown"], ["-format=sarif"], ["net"]):
+            self.assertRegex(self.run_main("review", "-since=HEAD", *words).out, r"(?s)read\.tf:\d.*minigraph\.hcl:1")
+
+    def test_also_through_a_stack_that_no_block_names(self):
+        self.commit(repository(order("net", "apps/*"), net=reads("dns")))
+        self.assertEqual([("declared-order", "net", "apps/shop")], self.conflicts({"dns/read.tf": reads("apps/shop")}))
+
+    def test_or_through_two_blocks_together(self):
+        self.commit(repository(order("net", "dns") + order("apps/blog", "apps/shop"), net=reads("apps/shop")))
+        self.assertIn(("declared-order", "apps/blog", "dns"), self.conflicts({"apps/blog/read.tf": reads("dns")}))
+
+    def test_so_does_a_block_against_the_code_until_a_comment_accepts_it_for_good(self):
+        source = block("terraform", 'source = "../m"')
+        units = {"m/main.tf": block("terraform_data.a"), "net/terragrunt.hcl": source,
+                 "dns/terragrunt.hcl": source + block('dependency "a"', 'config_path = "../net"')}
+        for files in (repository("", dns=reads("net")), units):
+            self.setUp()
+            self.commit(files)
+            self.assertEqual([("declared-order", "dns", "net")], self.conflicts({".minigraph.hcl": order("dns", "net")}))
+            self.assertEqual(2, self.run_main("review").status)
+            self.paste()
+            self.assertEqual(([], 0), (self.conflicts({}), self.run_main("review").status))
+
+    def test_an_old_conflict_is_not_blamed_on_a_change_that_renames_a_stack_and_its_pattern(self):
+        self.commit(repository(USUAL, net=reads("dns")))
+        self.git("mv net base")
+        self.assertEqual([], self.conflicts({".minigraph.hcl": USUAL.replace("net", "base")}))
+
+    def test_the_rule_can_be_disabled(self):
+        self.commit(repository(USUAL + 'rule "declared-order" { enabled = false }'))
+        self.assertEqual([], self.conflicts({"net/read.tf": reads("dns")}))
+
+
+class NumberedFoldersGetABlockToPaste(Declaring):
+
+    def test_which_makes_their_waves(self):
+        for names, waves in (("2-b 10-c 1-a", "1-a | 2-b | 10-c"), ("01_a/x 01_b 02_c/y/z", "01_a/x 01_b | 02_c/y/z"),
+                             ("e/p/1-a e/p/2-b e/q/1-a e/q/2-b", "e/p/1-a e/q/1-a | e/p/2-b e/q/2-b")):
+            shutil.rmtree(self.directory)
+            self.files(repository("", names))
+            self.assertNotIn("|", self.waves())
+            only, = re.findall(r"(?s)order \{.*?\}", self.done("order"))
+            self.files({".minigraph.hcl": only})
+            self.assertEqual(waves, self.waves())
+
+    def test_unless_an_edge_opposes_or_implies_it(self):
+        for more in ({"1-a": reads("2-b")}, {"2-b": reads("1-a")}):
+            self.files(repository("", "1-a 2-b", **more))
+            self.assertTrue(self.done("order").endswith("Declare that order in .minigraph.hcl.\n"))
