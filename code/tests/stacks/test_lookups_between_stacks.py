@@ -190,3 +190,57 @@ class ALookupHidesWhatAForecastHides(Monorepo):
                                            **files))
             for words in (["why", "app", "base"], ["order", "-all"], ["graph", "-json"], ["graph", "-format=html"]):
                 self.assertNotIn("hunter22", "".join(map(str, self.run_main(*words))), words)
+
+
+class WhatIsKnownIsUsed(Monorepo):
+
+    def test_an_installed_module_makes_and_asks_and_a_missing_one_is_counted(self):
+        call = block('module "m"', 'source = "git::https://h.example/m.git"')
+        listed = {"Modules": [{"Key": "m", "Source": "git::https://h.example/m.git", "Dir": ".terraform/modules/m"}]}
+        files = {f"{stack}/.terraform/modules/{name}": content for stack, text in (("base", MAKES), ("app", ASKS))
+                 for name, content in (("modules.json", listed), ("m/main.tf", text))}
+        self.assertTrue(self.is_joined(call, call, **files))
+        self.assertRegex(self.run_main("why", "app", "base").out, r"app/\.terraform/modules/m/main\.tf:1")
+        self.assertNotIn("not downloaded", self.run_main("order").err)
+        self.assertFalse(self.is_joined(call, call))
+        self.assertIn("not downloaded in 2 stacks", self.run_main("order").err)
+
+    def test_so_is_each_declared_environment(self):
+        for value, setting in (("terraform.workspace", 'workspace = "shop"'), ("var.a", 'vars = { a = "shop" }'),
+                               ("var.a", 'env = { TF_VAR_a = "shop" }')):
+            made = block('variable "a"') + block("aws_sqs_queue.a", f"name = {value}")
+            self.assertTrue(self.is_joined(made, block("data.aws_sqs_queue.a", 'name = "shop"'),
+                                           **{".minigraph.hcl": block('environment "a"', 'stacks = ["base"]', setting)}))
+
+    def test_an_exact_name_beats_a_vague_one(self):
+        vague = block('variable "a"') + MAKES.replace("port", "p${var.a}rt")
+        self.assertEqual("app>base", self.edges({"app": ASKS, "base": MAKES, "other": vague}))
+
+    def test_fragments_do_not_push_out_the_stacks_that_a_script_completes_with_them(self):
+        self.files({"common/main.tf": ROOT_MODULE + block('variable "a"'), "app/main.tf": block("x_y.a", "b = var.a")})
+        self.assertIn("app", json.loads(self.done("order", "-json"))["waves"][0])
+
+
+class WhatIsNotKnownIsAdmitted(Monorepo):
+
+    def test_a_name_that_only_may_fit_makes_no_edge_and_no_no(self):
+        secret = 'metadata {\nname = "database"\nnamespace = %s\n}'
+        for kind, made, asked in (("aws_sqs_queue", "name = var.a", 'name = "shop"'),
+                                  ("aws_vpc", 'tags = { Name = "a-shop-b" }', 'tags = { Name = "*shop*" }'),
+                                  ("kubernetes_secret", secret % '"shop"', secret % "var.a")):
+            self.assertFalse(self.is_joined(*(block('variable "a"') + block(f"{mode}{kind}.a", body)
+                                              for mode, body in (("", made), ("data.", asked)))))
+            ran = self.run_main("why", "app", "base")
+            self.assertEqual((2, 1), (ran.status, self.run_main("why", "base", "app").status))
+            self.assertRegex(ran.out, r"app/main\.tf:3.*base/main\.tf:3")
+
+    def test_validate_names_a_missing_module_and_takes_no_empty_stack_for_one(self):
+        self.edges({"app": block('module "m"', 'source = "a/b/c"'), "base": MAKES, "empty": ""})
+        told = unwrapped(self.done("validate"))
+        self.assertRegex(told, r"no provider schemas.*module\.m in \S*app")
+        self.assertNotIn("whose module", told)
+
+    def test_many_notes_are_counted_in_one_line(self):
+        self.edges({"base": MAKES, **{f"app{number}": ASKS for number in range(6)}})
+        self.assertEqual('6 likely edges. "minigraph order -all" lists them.\n\n', self.run_main("order").err)
+        self.assertEqual(6, self.run_main("order", "-all").err.count("needs base"))

@@ -83,7 +83,8 @@ critical path (4 steps): network -> cluster -> live/database -> live/shop
         self.assertIn("wave 1: dns (destroy), live/shop (destroy)\n", self.done("order", "-destroy"))
 
     def test_validate_and_review_go_through_all(self) -> None:
-        self.assertEqual("Success! All 6 configurations are valid.\n", self.done("validate"))
+        self.assertEqual("Success! All 6 configurations are valid.\n"
+                         "Not checked: the arguments of 6 resource types (no provider schemas).\n", self.done("validate"))
         self.assertEqual("No findings in 5 resources and 2 data sources of 6 stacks.\n", self.done("review"))
         self.files({"dns/more.tf": 'output "a" {\n  value = local.b\n}\n'})
         ran = self.run_main("validate")
