@@ -55,6 +55,11 @@ class TheWavesFollowIt(Declaring):
         self.files(repository(order(["net", "apps/shop"], "**")))
         self.assertEqual("apps/shop net | apps/blog dns", self.waves())
 
+    def test_a_module_that_it_names_is_a_stack_too(self):
+        self.files({".minigraph.hcl": order("b", "a"), "all/main.tf": stack("all") + block('module "a"', 'source = "../a"'),
+                    "a/main.tf": block("terraform_data.a"), "b/main.tf": stack("b")})
+        self.assertEqual("all b | a", self.waves())
+
     def test_through_a_step_outside_the_directory(self):
         self.commit(repository(order("apps/shop", "net") + order("net", "apps/blog")))
         self.assertEqual("shop | blog", self.waves(inside="apps"))
