@@ -87,7 +87,7 @@ class NotAboutOrder(Failed):
         for error, words in (("it already exists", "import block"), ("CIDR is out of range", "A value is invalid"),
                              ("quota exceeded", "A quota is used up")):
             self.assertEqual([], self.failures(*self.BESIDE, f"Error: {error}")[0]["suspects"])
-            self.assertIn("That is not about order", self.report())
+            self.assertEqual("exists" not in error, "That is not about order" in self.report())
             self.assertIn(words, self.report())
 
     def test_any_other_error_gets_a_suspect_only_by_its_words(self):

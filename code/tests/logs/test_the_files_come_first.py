@@ -61,7 +61,7 @@ class AFinding(Told):
     def test_it_is_not_otherwise_or_if_the_log_shows_that_nothing_is_replaced(self):
         new = "Plan: 2 to add, 0 to change, 0 to destroy.\naws_iam_role.r: Creating...\n"
         for text, log in ((ROLE, EXISTS), (CREATES_FIRST, new + EXISTS)):
-            self.assertIn("not about order", self.answers({"main.tf": text}, log)[0])
+            self.assertIn("with an import block", self.answers({"main.tf": text}, log)[0])
 
 
 class TheEndOfADestroy(Told):

@@ -84,7 +84,8 @@ critical path (4 steps): network -> cluster -> live/database -> live/shop
 
     def test_validate_and_review_go_through_all(self) -> None:
         self.assertEqual("Success! All 6 configurations are valid.\n"
-                         "Not checked: the arguments of 6 resource types (no provider schemas).\n", self.done("validate"))
+                         "Not checked: the arguments of 6 resource types (no provider schemas)",
+                         self.done("validate").partition(":\n")[0])
         self.assertEqual("No findings in 5 resources and 2 data sources of 6 stacks.\n", self.done("review"))
         self.files({"dns/more.tf": 'output "a" {\n  value = local.b\n}\n'})
         ran = self.run_main("validate")

@@ -1,0 +1,87 @@
+"""Advice works from the state that a failure has left, and no answer is a dead end."""
+from __future__ import annotations
+
+from logs.test_when_and_which_way import Explaining
+from native import block
+from support import run, unwrapped
+
+ROLE = block("aws_iam_role.a", 'name = "job-runner"') + "".join(
+    block(f"aws_iam_role_policy_attachment.{name}", "role = aws_iam_role.a.name") for name in "ab")
+FUNCTION = block("aws_lambda_function.a", 'function_name = "resize"', "role = aws_iam_role.a.arn") + block(
+    "aws_cloudwatch_log_group.a", 'name = "/aws/lambda/resize"')
+GRANTS = ["depends_on = [aws_iam_role_policy_attachment.a, aws_iam_role_policy_attachment.b]"]
+
+
+class OnlyAGrantToTheRefusedAccountIsASuspect(Explaining):
+
+    def test_the_object_of_a_call_is_not_that_account(self):
+        for kind in ("x_job", "aws_eks_cluster", "aws_sfn_state_machine"):
+            for caller, lines in (("user/ci", []), ("assumed-role/job-runner/x", GRANTS)):
+                error = (f"Error: User: arn:aws:iam::1:{caller} is not authorized to perform: iam:PassRole on resource:"
+                         f" arn:aws:iam::1:role/job-runner\n  with {kind}.a,\n")
+                self.assertEqual(lines, self.lines(ROLE + block(f"{kind}.a", "role_arn = aws_iam_role.a.arn"), error), kind)
+
+    def test_a_role_that_lacks_a_permission_needs_all_its_grants(self):
+        error = "Error: creating it: The provided execution role does not have permissions\n  with aws_lambda_function.a,\n"
+        self.assertEqual(GRANTS, self.lines(ROLE + FUNCTION, error))
+
+    def test_a_log_group_explains_no_other_error(self):
+        self.assertNotIn("log_group", self.explained(
+            ROLE + FUNCTION, "Error: creating it: the layer was not found\n  with aws_lambda_function.a,\n"))
+
+
+class WhatIsGoneHasToComeBack(Explaining):
+
+    def test_before_the_next_destroy_unlike_what_still_holds(self):
+        text = block("x_app.a") + block("x_key.b", 'name = "main-key"')
+        for words, is_advised in (("not found", True), ("is still using it", False)):
+            told = self.explained(text, f'Error: deleting app: "main-key" {words}\n  with x_app.a,\n')
+            self.assertEqual(is_advised, "apply with -target=x_key.b" in told)
+
+
+class ATargetCoversWhatALookupFinds(Explaining):
+
+    def test_or_none_is_advised(self):
+        for kind, maker, target in (("aws_subnets", "aws_subnet.a", True), ("aws_subnet_ids", "aws_subnet.a", True),
+                                    ("aws_route_tables", "aws_route_table.a", True), ("aws_instances", "x_group.a", False)):
+            text = block("aws_vpc.a") + "".join(block(each, "vpc_id = aws_vpc.a.id") for each in (maker, f"data.{kind}.a"))
+            told = self.explained(text + block("x_y.a", f"for_each = toset(data.{kind}.a.ids)"),
+                                  "Error: Invalid for_each argument\n  with x_y.a,\nIt cannot be determined until apply.")
+            self.assertEqual((target, target), ("-target=" in told, f"-target={maker}" in told), told)
+
+
+class NoAnswerIsADeadEnd(Explaining):
+
+    def test_a_step_may_need_time_only_if_the_log_has_just_created_its_dependency(self):
+        text = block("x_role.a") + block("x_other.a") + block("x_key.a", "role = x_role.a.id")
+        for first, is_advised in (("x_role", True), ("x_other", False), ("", False)):
+            log = first and f"{first}.a: Creating...\n{first}.a: Creation complete after 1s\nx_key.a: Creating...\n"
+            told = self.explained(text, log + "Error: creating key: invalid principal\n  with x_key.a,\n")
+            self.assertEqual(is_advised, "time_sleep" in told, told)
+
+    def test_a_name_that_exists_may_be_about_order(self):
+        self.assertNotIn("not about order", self.explained(block("x_y.a"), "Error: it already exists\n  with x_y.a,\n"))
+
+    def test_so_is_an_output_that_the_reader_misses_however_the_error_lists_the_others(self):
+        state = block("data.terraform_remote_state.a", 'backend = "local"', 'config = { path = "../base/terraform.tfstate" }')
+        self.commit({"base/main.tf": block('output "port"', "value = 1"),
+                     "app/main.tf": state + block("x_y.a", "b = data.terraform_remote_state.a.outputs.port")})
+        for others in ('1 attribute "host"', "2 attributes", "no attributes"):
+            self.files({"app/e.txt": 'Error: Unsupported attribute\n\n  on main.tf line 6, in resource "x_y" "a":\n'
+                                     "   6:   b = data.terraform_remote_state.a.outputs.port\n    ├────────────────\n"
+                                     f"    │ data.terraform_remote_state.a.outputs is object with {others}\n\n"
+                                     'This object does not have an attribute named "port".\n'})
+            self.assertIn('declares the output "port"', unwrapped(run(self.path("app"), "explain", "e.txt").out))
+
+    def test_why_has_the_remedy_of_review(self):
+        text = block("aws_instance.a", 'ami = "1"') + block("aws_ebs_volume.a", "availability_zone = aws_instance.a.id")
+        self.commit({"main.tf": text})
+        self.files({"main.tf": text.replace('"1"', '"2"')})
+        for words in (["review"], ["why"], ["why", "aws_ebs_volume.a"]):
+            self.assertIn("To keep", unwrapped(self.run_main(*words, "-since=HEAD").out), words)
+
+    def test_validate_names_the_types_that_it_has_not_checked_and_the_one_that_may_be_meant(self):
+        for kind, meant in (("local_fle", "local_file"), ("random_pett", "random_pet"), ("time_static", ""), ("random_id", "")):
+            self.files({"main.tf": block(f"{kind}.a")})
+            told = unwrapped(self.done("validate"))
+            self.assertEqual((True, bool(meant)), (kind in told, f'you mean "{meant}' in told), told)
