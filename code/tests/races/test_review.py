@@ -628,7 +628,8 @@ class ManyDirectories(Reviewed):
         self.assertEqual((ran.status, ran.out.splitlines()[-1]), (2, "1 finding in 6 resources."))
 
     def test_validate_takes_them_too(self) -> None:
-        self.assertEqual(self.done("validate", "good/main.tf", "bad").partition(":\n")[0], "Success! All 2 configurations are valid.\n"
+        self.assertEqual(self.done("validate", "good/main.tf", "bad").partition(":\n")[0],
+                         "Success! All 2 configurations are valid.\n"
                          "Not checked: the arguments of 4 resource types (no provider schemas)")
         write(self.path("bad"), "more.tf", 'resource "aws_vpc" "b" {\n  x = aws_vpc.c.id\n}\n')
         self.assertIn(f"on {self.path('bad')}{os.sep}more.tf line 2", self.refused("validate", "good", "bad"))

@@ -1,0 +1,63 @@
+"""A stop is needed, and its advice does no harm."""
+from __future__ import annotations
+
+from check.test_advice_that_works import Following
+from native import ROOT_MODULE, block, lock
+from support import unwrapped
+
+
+class Stopping(Following):
+
+    def verdict(self, text, **files):
+        self.setUp()
+        self.answer = self.checked(ROOT_MODULE + text, **files)
+        return self.answer["verdict"]
+
+    def report(self, *words):
+        return unwrapped(self.run_main("review", "-since=HEAD", *words).out)
+
+
+class APlaceholderInLowerCase(Stopping):
+    STACK = block('variable "a"') + block('variable "b"') + block("aws_s3_bucket.a", "bucket = var.a", "tags = { b = var.b }")
+
+    def test_blinds_nothing(self):
+        for file in ("terraform.tfvars", "prod.tfvars"):
+            for values, verdicts in (('a = "${unit}-a"\nb = "«1¦2»"', "pass"), ('a = "«1¦2»"\nb = "${Unit_2}"', "fail"),
+                                     ('a = "${«unit¦team»}"\nb = "1"', "risk fail"),
+                                     ('a = "${unit}-«a¦b»"\nb = "1"', "risk fail")):
+                self.assertIn(self.verdict(self.STACK, **{file: values}), verdicts, values)
+
+    def test_but_the_first_in_a_file_is_an_error_and_so_is_a_reference(self):
+        for file in ("terraform.tfvars", "prod.tfvars"):
+            for values in ('a = "1"\nb = "«1¦${unit}»"', 'a = "${unit}"\nb = "«1¦${var.a}»"', 'a = "${unit}"\nb = «"1"¦team»'):
+                self.assertEqual("fail", self.verdict(self.STACK, **{file: values}), (file, values))
+
+
+class AFileThatGitIgnoresIsBuiltByCi(Stopping):
+
+    def test_unlike_any_other_that_is_missing(self):
+        for name, verdict in (("a.zip", "pass"), ("dist/a.jar", "pass"), ("a.zpi", "risk")):
+            function = block("aws_lambda_function.a", f'source_code_hash = filebase64sha256("${{path.module}}/{name}")')
+            self.assertEqual(verdict, self.verdict(block("x_y.a") + f"«¦{function}»", **{".gitignore": "*.zip\ndist/\n"}), name)
+
+    def test_but_its_content_may_still_lose_data(self):
+        for value in ('«"a"¦filemd5("a.zip")»', 'filemd5("«a¦b».zip")'):
+            self.assertNotEqual("pass", self.verdict(block("aws_s3_bucket.a", f"bucket = {value}"), **{".gitignore": "*.zip"}))
+
+
+class AnOwnNameIsNoUse(Stopping):
+
+    def test_whatever_argument_has_it(self):
+        for kind, name in (("aws_cloudwatch_dashboard", "dashboard_name"), ("aws_cloudwatch_metric_alarm", "alarm_name")):
+            user = block(f"{kind}.a", f'{name} = "shop-main"', 'description = "Of ${aws_db_instance.a.identifier}"')
+            self.verdict(block("aws_db_instance.a", 'identifier = "shop-main"', 'engine = "«mysql¦postgres»"') + user)
+            self.assertEqual(["data-loss"], [each["rule"] for each in self.answer["findings"]])
+
+
+class WhatIsInAStorageAccountGoesWithIt(Stopping):
+
+    def test_by_id_or_by_name(self):
+        for kind, key in (("container", "id"), ("share", "id"), ("queue", "id"), ("table", "id"), ("container", "name")):
+            child = block(f"azurerm_storage_{kind}.a", 'name = "a"', f"storage_account_{key} = azurerm_storage_account.a.{key}")
+            self.verdict(block("azurerm_storage_account.a", 'name = "«one¦two»"') + child, **lock("azurerm", "4.81.0"))
+            self.assertEqual(["data-loss"] * 2, [each["rule"] for each in self.answer["findings"]], (kind, key))
