@@ -224,11 +224,11 @@ class OnlyNewProblemsFailIt(Committed):
 
 class ItsAdviceIsSafeToPaste(Edited):
 
-    def test_keeping_the_object_comes_first_and_names_a_stack_that_imports_it(self):
-        for name, start in (("logs", "The file b/main.tf seems to import"), ("other", "To avoid that")):
+    def test_keeping_the_object_comes_first_whatever_another_stack_imports(self):
+        for name in ("logs", "other"):
             adopted = block("aws_s3_bucket.new") + block("import", "to = aws_s3_bucket.new", f'id = "{name}"')
             finding, = self.answer({"a/main.tf": f"«{BUCKET}¦»{OTHER}", "b/main.tf": f"«¦{adopted}»{OTHER}"})["findings"]
-            self.assertRegex(finding["fix"], f"(?s)\\A{start}.*destroy = false.*true")
+            self.assertRegex(finding["fix"], r"(?s)\ATo avoid that.*destroy = false.*true")
 
     def test_an_address_in_a_command_is_quoted(self):
         finding, = self.answer({"main.tf": DATABASES, "terraform.tfvars": "names = [«\"it's\"¦»]"})["findings"]

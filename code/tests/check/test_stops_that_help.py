@@ -61,3 +61,21 @@ class WhatIsInAStorageAccountGoesWithIt(Stopping):
             child = block(f"azurerm_storage_{kind}.a", 'name = "a"', f"storage_account_{key} = azurerm_storage_account.a.{key}")
             self.verdict(block("azurerm_storage_account.a", 'name = "«one¦two»"') + child, **lock("azurerm", "4.81.0"))
             self.assertEqual(["data-loss"] * 2, [each["rule"] for each in self.answer["findings"]], (kind, key))
+
+
+class AdviceDoesNoHarm(Stopping):
+
+    def test_no_import_of_another_stack_is_said_to_rescue_a_resource(self):
+        other = block("aws_s3_bucket.a") + block("import", "to = aws_s3_bucket.a", 'id = "states"')
+        self.verdict(block("x_y.a") + "«" + block("aws_s3_bucket.a", 'bucket = "a"') + "¦»", **{"other/main.tf": other})
+        self.assertNotIn("other/main.tf", self.report())
+
+    def test_a_new_backend_has_two_outcomes(self):
+        self.checked(block("terraform", 'backend "s3" { key = "«a¦b»" }') + block("aws_s3_bucket.a", 'bucket = "«a¦b»"'))
+        self.assertRegex(self.report(), "-migrate-state.*the apply destroys.*With an empty state")
+
+    def test_a_moved_block_stands_once_although_environments_need_different_ones(self):
+        text = block('variable "keys"') + block("aws_s3_bucket.a", "«count = length(var.keys)¦for_each = toset(var.keys)»",
+                                                "bucket = «var.keys[count.index]¦each.key»")
+        self.verdict(text, **{"dev.tfvars": 'keys = ["a"]', "prod.tfvars": 'keys = ["a", "b"]'})
+        self.assertEqual(2, self.report().count("moved {"))

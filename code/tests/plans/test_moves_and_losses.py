@@ -173,19 +173,6 @@ class LostData(Specs):
             data-loss (error): aws_s3_bucket.b is destroyed. The data in aws_s3_bucket.b would be
                 lost. -> First check the moved block that takes aws_s3_bucket.a there.""")
 
-    def test_an_import_in_another_stack_changes_the_advice(self):
-        def advice(row):
-            imported = block("import", *row.split("; "))
-            return self.findings({"a/main.tf": block("x_y.z") + f"«{self.BUCKET}¦»",
-                                  "b/main.tf": block("x_y.z") + f"«¦{imported}»"}).count("import")
-        self.agree("""
-            to = aws_s3_bucket.b; id = "logs"  ->  named
-            to = aws_s3_bucket.a; id = "other"  ->  named
-            to = aws_s3_bucket.b; id = var.id  ->  named
-            to = aws_s3_bucket.b; id = "other"  ->  not named
-            to = aws_vpc.a; id = "logs"  ->  not named
-            """, lambda row: "named" if advice(row) else "not named")
-
     def test_a_trigger_is_named_as_the_reason(self):
         text = block("terraform_data.t", "input = «1¦2»") + block(
             "aws_s3_bucket.a", block("lifecycle", "replace_triggered_by = [terraform_data.t]"))

@@ -34,7 +34,8 @@ class AlikeThingsShareALine(Report):
     def test_objects_of_a_block_with_one_cause_do_and_all_keeps_each(self):
         text = self.after({"main.tf": buckets(200)}, {"main.tf": buckets(1)}).out
         self.assertIn('  - 199 instances like aws_s3_bucket.a["n1"]: ', text)
-        self.assertEqual((True, True), (text.count("\n") < 20, len(text) < 1500))
+        paste = max(text.splitlines(), key=len)
+        self.assertEqual((True, True, 199), (text.count("\n") < 20, len(text) - len(paste) < 1500, paste.count("aws_s3_bucket")))
         self.assertEqual(199, self.told("review", "-since=HEAD", "-all").count("\n  - aws_s3_bucket"))
         self.assertEqual(199, len(self.reviewed({})[1]["changes"]))
         self.assertIn("199 instances like", self.told("review", "-since=HEAD", "-format=markdown"))
@@ -93,8 +94,8 @@ class AlikeThingsShareALine(Report):
         many = "".join(block(f"aws_s3_bucket.n{at}") for at in range(30))
         text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
         self.assertEqual((1, 1), (text.count("error (data-loss): Blocks are removed"), text.count("minigraph:ignore")))
-        self.assertLessEqual(text.count("\n"), 62)
-        self.assertEqual(30, self.told("review", "-since=HEAD", "-all").count("destroy = false"))
+        self.assertLessEqual(text.count("\n") - 30 * 4, 50)  # without the paste, which is whole
+        self.assertEqual(30, text.count("destroy = false"))
 
     def test_further_causes_get_one_line_each(self):
         sides = ({"main.tf": "".join(block(f"aws_s3_bucket.n{at}", f'bucket = "{name}{at}"') for at in range(8))}
