@@ -22,7 +22,7 @@ inputs:
   token:
     description: The token that writes the comment, and fetches the base if git has no login.
     default: ${{ github.token }}
-  matrix:
+  leg:
     description: Leave this out. It tells the legs of a matrix apart where act runs the workflow.
     default: ${{ toJSON(matrix) }}
 outputs:
@@ -45,7 +45,7 @@ runs:
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
         INPUT_COMMENT: ${{ inputs.comment }}
         INPUT_TOKEN: ${{ inputs.token }}
-        INPUT_MATRIX: ${{ inputs.matrix }}
+        INPUT_LEG: ${{ inputs.leg }}
         IS_JOB_TOKEN: ${{ inputs.token == github.token }}
         JOB_STATUS: ${{ job.status }}
         JOB_MATRIX: ${{ toJSON(matrix) }}

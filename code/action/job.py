@@ -22,7 +22,7 @@ def context(name: str) -> dict[str, Any]:
 
 def matrix() -> dict[str, Any]:
     """Return the values of this leg. act has them only for the default of an input."""
-    return context("JOB_MATRIX") or context("INPUT_MATRIX")
+    return context("JOB_MATRIX") or context("INPUT_LEG")
 
 
 def given_name() -> str:
