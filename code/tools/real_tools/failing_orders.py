@@ -1,8 +1,9 @@
 """Let the real tool judge the advice of `explain`, on stand-ins that fail for want of an edge.
 
-Each stack really fails. Its error goes to `explain`, the printed line is pasted, and the same run
-has to succeed from a fresh state. Exits with 1 otherwise. Needs tofu or terraform on the PATH, and
-the provider local.
+Each stack really fails. Its error goes to `explain`, and the advice is followed from the state that
+the failure has left. That has to end with a finished destroy or an empty plan, and a pasted line has
+to work from a fresh state too. Both outcomes that the check states for a new backend are tried as
+well. Exits with 1 otherwise. Needs tofu or terraform on the PATH, and the provider local.
 
 No clock decides a race. A run first takes the step that should come last, with -target, so the real
 tool does before it only what the edges demand. Without the right edge, it always fails.
@@ -10,6 +11,7 @@ tool does before it only what the edges demand. Without the right edge, it alway
 from __future__ import annotations
 
 import argparse
+import json
 import re
 import shutil
 import sys
@@ -77,6 +79,28 @@ WAYS = [
         ("apply",), "no such file", path="local_file.made.filename"),
 ]
 
+# Its keys come from a lookup, which needs more than the resource that it refers to.
+LOOKUP = """resource "terraform_data" "network" {}
+resource "local_file" "subnets" {
+  filename = "${terraform_data.network.id}.txt"
+  content  = "a,b"
+}
+data "local_file" "subnets" {
+  filename = "${terraform_data.network.id}.txt"
+}
+resource "terraform_data" "route" {
+  for_each = toset(split(",", data.local_file.subnets.content))
+}
+"""
+WITH_BACKEND = """terraform {
+  backend "local" { path = "NAME.tfstate" }
+}
+resource "local_file" "orders" {
+  filename = "NAME.csv"
+  content  = "1"
+}
+"""
+
 
 def files_of(way: Way, in_module: bool) -> Files:
     """Return a stack with the failing block at its root, or in a module."""
@@ -114,6 +138,47 @@ def pasted(files: Files, answer: str) -> Files | None:
     return {**files, advice["file"]: "".join(lines)}
 
 
+def advised_apply(answer: str) -> list[str]:
+    """Return the apply with the targets of an answer, if it has any."""
+    targets = re.findall(r"-target=[\w.]*\w", answer)
+    return [" ".join(["apply", *targets])] if targets else []
+
+
+def what_is_left(trial: Trial, command: str) -> str | None:
+    """Return the resources after a destroy, or a plan that is not empty after an apply."""
+    if command == "destroy":
+        left = json.loads(Path(trial.directory, "terraform.tfstate").read_bytes())["resources"]
+        return str(left) if left else None
+    done = trial.real("plan", "-detailed-exitcode", may_fail=True)
+    return done.stdout + done.stderr if done.returncode else None
+
+
+def fault_of_target(tool: str, program: Program) -> str:
+    """Fail for unknown keys, apply the advised targets, and then the rest."""
+    trial = Trial(tool, {"main.tf": LOOKUP})
+    Path(trial.directory, "error.txt").write_text(first_error(trial, ["apply"]) or "", encoding="utf-8")
+    answer = program.run(trial.directory, "explain", "-no-color", "error.txt").out
+    fault = first_error(trial, [*advised_apply(answer), "apply"]) or what_is_left(trial, "apply")
+    return f"{answer}{fault}" if fault else ""
+
+
+def fault_of_backend(tool: str, program: Program) -> str:
+    """Give a stack a new backend and a new name, and see that each stated outcome is the real one."""
+    old, new = (WITH_BACKEND.replace("NAME", name) for name in ("north", "south"))
+    for options, words, stays in ((["-migrate-state", "-force-copy"], "-migrate-state.{1,20}destroys", False),
+                                  (["-reconfigure"], "empty state.{1,60}old resources stay", True)):
+        trial, before = Trial(tool, {"main.tf": old}), Trial(tool, {"main.tf": old})
+        trial.real("apply", "-auto-approve")
+        Path(trial.directory, "main.tf").write_text(new, encoding="utf-8")
+        answer = program.run(trial.directory, "diff", "-no-color", str(before.directory), ".").out
+        trial.real("init", *options)
+        fault = first_error(trial, ["apply"]) or what_is_left(trial, "apply")
+        is_told = re.search(words, " ".join(answer.split()))
+        if fault or not is_told or Path(trial.directory, "north.csv").exists() != stays:
+            return f"{options[0]} does not do what the answer says\n{answer}{fault or ''}"
+    return ""
+
+
 def fault_of(way: Way, in_module: bool, tool: str, program: Program) -> str:
     """Fail, ask, paste and run again. Return what went wrong, or ""."""
     files = files_of(way, in_module)
@@ -127,7 +192,11 @@ def fault_of(way: Way, in_module: bool, tool: str, program: Program) -> str:
     mended = pasted(files, answer.out)
     if not mended:
         return f"no line to paste\n{error}{answer.out}{answer.err}"
-    again = first_error(Trial(tool, mended), commands)
+    for name, text in mended.items():
+        Path(trial.directory, name).write_text(text, encoding="utf-8")
+    first = advised_apply(answer.out) if commands[-1] == "destroy" else []
+    again = (first_error(trial, [*first, commands[-1]]) or what_is_left(trial, commands[-1])
+             or first_error(Trial(tool, mended), commands))
     return "" if again is None else f"it fails with the line too\n{answer.out}{again}"
 
 
@@ -147,6 +216,9 @@ def main() -> int:
             faults.append(fault_of(way, in_module, options.tool, program))
             where = ", through a module" if in_module else ""
             print(f"{way.name}{where}: {faults[-1] or 'mended'}", flush=True)
+    for name, attempt in (("keys from a lookup", fault_of_target), ("a new backend", fault_of_backend)):
+        faults.append(attempt(options.tool, program))
+        print(f"{name}: {faults[-1] or 'mended'}", flush=True)
     print(f"The advice mends {faults.count('')} of {len(faults)} runs.")
     return 1 if any(faults) else 0
 
