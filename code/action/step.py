@@ -23,7 +23,7 @@ from pull_request import ApiError, PullRequest, RateLimit
 
 PROGRAM = Path(__file__).resolve().parents[1] / "main.py"
 VERDICTS = {"### 🟢": "pass", "### 🟡": "risk", "### 🔴": "fail"}  # by how a report begins
-UNTOUCHED = re.compile(r"(?m)^No resource changes\. No stack is touched\.$")
+UNTOUCHED = re.compile(r"(?m)^No resource [a-z ]+\. No stack is touched\.$")
 MAX_LOG = 20_000  # characters of error messages in the summary
 
 

@@ -63,7 +63,7 @@ class AnArgument(Placing):
         self.assertEqual(["main.tf:3"], self.places(block("kubernetes_persistent_volume_claim.a", spec)))
 
     def test_one_that_an_unknown_type_loses_is_the_cause_of_its_risk(self):
-        self.assertIn("(unknown-type): x_y.a.admin is removed", self.report(ROOT_MODULE + block("x_y.a", "«admin = true¦»")))
+        self.assertIn("where: x_y.a.admin is removed", self.report(ROOT_MODULE + block("x_y.a", "«admin = true¦»")))
 
     def test_no_literal_is_promised_to_keep_what_lies_in_a_replaced_account(self):
         text = block("azurerm_storage_account.a", 'name = "«a¦b»"') + block(

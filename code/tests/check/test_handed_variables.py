@@ -39,9 +39,9 @@ class KnownValuesAreCompared(Handing):
     def test_the_instance_that_goes_is_named_unless_the_variable_is_sensitive(self):
         entries = '«mail = { name = "m", team = "x" }, ¦»logs = { name = "l", team = "x" }'
         self.verdict(buckets(entries))
-        self.assertIn('* aws_s3_bucket.each["mail"], with its data', self.report())
+        self.assertIn('at stake: aws_s3_bucket.each["mail"] in app, with its data', self.report())
         self.verdict(buckets(entries, "sensitive = true"))
-        self.assertIn("* aws_s3_bucket.each, with its data", self.report())
+        self.assertIn("at stake: aws_s3_bucket.each in app, with its data", self.report())
 
     def test_spacelift_hides_a_value_by_default(self):
         self.assertEqual("risk", self.verdict(block("spacelift_environment_variable.v", 'name = "TF_VAR_buckets"',

@@ -291,7 +291,10 @@ class TheNewVersionListsOnlyItsOwnChanges(Upgrading):
     USERS = "".join(block(f"aws_s3_bucket.a{at}", f'bucket = "${{module.m.name}}-{at}"') for at in range(8))
 
     def lists(self, module, root=USERS):
-        return re.search(r"(?s)(.*)In the new version:\n(.*?)\n\n", self.upgrade(module, root=root)).groups()
+        told = self.upgrade(module, root=root)
+        if rows := re.findall(r"(?m)^\| .* \| .*?<br>(.*) \| (.*) \|$", told):  # a doubt has both lists in its row
+            return ["\n".join(dict.fromkeys(f"- {each}" for row in rows for each in row[cell].split("<br>"))) for cell in (1, 0)]
+        return re.search(r"(?s)(.*)In the new version:\n(.*?)\n\n", told).groups()
 
     def test_the_start_of_a_cascade_is_never_cut(self):
         for name, attribute in (('"«a¦b»"', "name"), ('«"a"¦provider::x::y("a")»', "name"), ('"«a¦b»"', "arn")):

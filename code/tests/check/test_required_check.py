@@ -134,8 +134,10 @@ class ItListsWhatIsDestroyed(Committed):
 This change is only partly checked without -get: module.store is removed.
 Incomplete: 1 part is not checked.
 
-risk (module-to-fetch): module.store is removed from store/b.tf.
-  It is destroyed, and only its files would tell whether it holds data.
+Not known:
+risk (module-to-fetch): module.store in store: It is destroyed, and only its files would tell whether it holds data.
+  where:    module.store is removed from store/b.tf
+  at stake: module.store in store
   -> Rerun with -get, which downloads modules with tofu or terraform.
 
 Destroyed in app (prod):
@@ -148,6 +150,7 @@ Removed, so these stay behind until somebody destroys them:
   1 object in gone
 
 If this is intended:
+  Accept a risk only if a real plan loses nothing that you need.
   Add this to .minigraph.hcl, and put your reason in place of REASON:
   # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v5 REASON
 
@@ -164,7 +167,7 @@ behind.
 
     def test_an_installed_module_stands_for_its_own_version_only(self):
         self.commit({"main.tf": REMOTE, ".gitignore": ".terraform", ".terraform/modules/s/main.tf": BUCKET})
-        for key, text, told in (("store", REMOTE.replace("1.0", "2.0"), "to check module.store. Its"),
+        for key, text, told in (("store", REMOTE.replace("1.0", "2.0"), "(module-to-fetch): module.store: Its"),
                                 ("files", REMOTE.replace('"store"', '"files"'), "from = module.store")):
             self.files({"main.tf": text,
                         ".terraform/modules/modules.json": {"Modules": [{"Key": key, "Dir": ".terraform/modules/s"}]}})

@@ -160,14 +160,14 @@ class ARowIsGreenOnlyIfNothingIsAtStake(Committed):
     def test_a_reader_that_the_change_does_not_touch_gets_a_row(self):
         texts = {"net/main.tf": policy('"«a¦b»"') + output("o", '"«a¦b»"'), "app/main.tf": reading("net") + bucket(f"{READ}.o")}
         self.assertEqual(["### 🟡 This change may lose data: `output.o` changes",
-                          "| `app` | 0 | 0 | **?** | 🟡 |", "| `net` | 0 | 1 | 0 | 🟢 |"],
+                          "| `app` | ? | ? | **?** | 🟡 |", "| `net` | 0 | 1 | 0 | 🟢 |"],
                          self.table(texts))
         graph = json.loads(self.run_main("graph", "-since=HEAD", "-json").out)
         self.assertEqual({"app": "risk", "net": "pass"}, {each["address"]: each["verdict"] for each in graph["nodes"]})
 
     def test_so_does_a_file_that_belongs_to_no_stack(self):
         texts = {"app/main.tf": policy('"«a¦b»"'), "run.sh": "terraform apply -var-file=«a¦b».tfvars"}
-        self.assertIn("| `run.sh` | 0 | 0 | **?** | 🟡 |", self.table(texts))
+        self.assertIn("| `run.sh` | ? | ? | **?** | 🟡 |", self.table(texts))
 
     def test_an_accepted_loss_is_not_green_either(self):
         texts = {"app/main.tf": "«¦# minigraph:ignore It is empty.»\n" + bucket('"«a¦b»"'), "net/main.tf": policy('"«a¦b»"')}

@@ -258,10 +258,9 @@ class ATypeWithoutARow(Rules):
         self.assertEqual("", self.left_out(block("aws_vpc.v") + f"«{block('acme_box.a')}¦{meant}»"))
 
     def test_the_data_holders_that_would_go_with_it_are_named(self):
-        self.says(self.left_out(block("acme_key.a", 'size = «1¦2»') + block("aws_ebs_volume.a", "kms_key_id = acme_key.a.id")
-                                + block("aws_s3_bucket.a", "tags = { key = acme_key.a.id }")), """
-            acme_key.a: minigraph does not know whether a change of size replaces this type.
-            If it does, aws_ebs_volume.a may be lost too.""")
+        answer = self.answer(block("acme_key.a", 'size = «1¦2»') + block("aws_ebs_volume.a", "kms_key_id = acme_key.a.id")
+                             + block("aws_s3_bucket.a", "tags = { key = acme_key.a.id }"))
+        self.assertEqual({"acme_key.a", "aws_ebs_volume.a"}, {each["what"] for each in answer["stakes"]})
 
     def test_other_providers_have_data_holders_too(self):
         for kind in ("github_repository", "hcloud_volume", "snowflake_table", "oci_objectstorage_bucket"):

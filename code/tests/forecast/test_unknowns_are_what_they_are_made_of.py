@@ -212,10 +212,10 @@ class EveryDoubtHasAWayOut(Checked):
         text = block('variable "s"') + block("aws_s3_bucket.a0", 'bucket = «"a"¦var.s»') + "".join(
             block(f"aws_s3_bucket.a{at + 1}", f"bucket = aws_s3_bucket.a{at}.id") for at in range(9))
         told = self.compared(text).out.replace("\n    ", " ")
-        self.assertRegex(told, r"\* \.\.\. and 4 more resources at risk")  # six of the ten are listed
-        lines = re.findall(r".* depends on.*", told)
+        self.assertRegex(told, r"at stake: \.\.\. and 4 more resources at risk")  # six of the ten are listed
+        lines = re.findall(r"risk \(possible-loss\).*", told)
         self.assertEqual(1, len(lines))
-        self.assertRegex(lines[0], r"What happens depends on var\.s")
+        self.assertRegex(lines[0], r"var\.s")
 
     def test_an_expression_that_could_never_be_applied_destroys_nothing(self):
         text = block('variable "v"', 'default = ["a"«¦,» "b"]') + block("terraform_data.a", "for_each = toset(var.v)")

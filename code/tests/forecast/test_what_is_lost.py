@@ -129,7 +129,7 @@ class InAnUpdate(Specs):
         columns = [{"column": [{"name": name} for name in names]} for names in ("AB", "B")]
         self.plan([planned("snowflake_table.a", "update", *columns)])
         ran = self.run_main("review", "-plan=p", "-fail-on=risk")
-        self.assertEqual((3, True), (ran.status, 'drops column "A"' in ran.out))
+        self.assertEqual((3, True), (ran.status, 'drops column "A"' in " ".join(ran.out.split())))
 
     def test_another_schema_or_database_replaces_the_table_unless_an_experiment_is_on(self):
         for name in ("schema", "database"):

@@ -71,7 +71,7 @@ class OneParagraphForEachCause(Comment):
     def test_a_risk_beside_a_loss_has_its_own_list(self):
         text = block('provider "aws"', 'version = "~> 5.0"') + block("aws_s3_bucket.a", 'bucket = "a"')
         told = self.comment({"main.tf": text}, {"main.tf": text.replace("5.0", "6.0").replace('= "a"', '= "b"')})
-        self.assertIn("at `main.tf:2`. That puts at risk:\n- `aws_s3_bucket.a`, with its data\n", told)
+        self.assertIn("at `main.tf:2` | `aws_s3_bucket.a`, with its data |\n", told)
 
     def test_copies_of_a_stack_that_lose_the_same_share_a_paragraph(self):
         sides = ({f"{name}/main.tf": ROOT_MODULE + block("google_bigquery_table.t", 'table_id = "t"', *lines) for name in "ab"}
@@ -86,7 +86,7 @@ class OneParagraphForEachCause(Comment):
         self.files({"new/main.tf": stack("b")})
         told = self.run_main("review", "-since=HEAD", "-format=markdown").out
         self.assertRegex(told, r"(?s)\A### 🟡 This change may lose data: `aws_s3_bucket.a.bucket` changes"
-                               ".*cannot tell which state")
+                               ".*the same state")
 
     def test_environment_blocks_are_folded(self):
         text = ROOT_MODULE + block('variable "v"') + block("aws_s3_bucket.a", 'bucket = "a"')
@@ -114,39 +114,39 @@ class ARiskSaysWhatIsAtStakeAndWhyThatIsOpen(Comment):
         text = (ROOT_MODULE + block('variable "stage"', 'default = "dev"')
                 + block("aws_s3_bucket.a", 'bucket = var.stage == "prod" ? "old" : "test"'))
         told = self.edited(text, '"old"', '"new"')
-        self.assertIn("- `aws_s3_bucket.a`, with its data", told)
-        self.assertIn("With the values that minigraph found, it sees no such loss.", told)
-
-    def test_a_loss_with_the_values_of_the_files_is_not_denied(self):
-        text = (ROOT_MODULE + block('variable "stage"', 'default = "dev"')
-                + block("aws_s3_bucket.a", 'bucket = var.stage == "prod" ? "old" : "old-test"'))
-        self.assertNotIn("no such loss", self.edited(text, '"old', '"new'))
+        self.assertIn("| `aws_s3_bucket.a`, with its data |", told)
+        self.assertIn('| what happens if `var.stage` is `"prod"` |', told)
 
     def test_the_reason_does_not_repeat_the_list(self):
         told = self.edited(ROOT_MODULE + block('variable "v"') + block("aws_s3_bucket.a", 'bucket = "a"'), '= "a"', "= var.v")
-        self.assertIn("with its data\n\nWhat happens depends on `var.v`", told)
+        self.assertIn("| not known | where | at stake |\n|---|---|---|\n| `var.v`, which has no value", told)
 
     def test_a_module_that_is_not_here_may_destroy_anything(self):
-        self.assertIn("is not downloaded. minigraph cannot tell whether anything is lost there.",
-                      self.edited(self.REMOTE, "size = 1", "size = 2"))
+        self.assertIn("| ? | 0–1 | **?** |", self.edited(self.REMOTE, "size = 1", "size = 2"))
+
+    def test_edits_with_one_doubt_share_a_row_and_its_advice(self):
+        told = self.edited(ROOT_MODULE + block("acme_hook.a", "patch = 1") + block("acme_hook.b", "patch = 1"), "= 1", "= 2")
+        self.assertIn("| whether a change of patch replaces `acme_hook` | `main.tf:5`, `main.tf:8` |"
+                      " `acme_hook.a`<br>`acme_hook.b` |", told)
+        self.assertEqual(1, told.count("accept the risk"))
 
     def test_what_other_values_may_do_to_such_a_module_is_left_out_but_can_be_accepted(self):
         text = (ROOT_MODULE + block('variable "stage"', 'default = "dev"') + block(
             'module "m"', 'source = "acme/m/aws"', "size = 1", 'name = var.stage == "prod" ? "old" : "test"'))
         told = self.comment({"main.tf": text}, {"main.tf": text.replace("= 1", "= 2").replace("old", "new")})
-        self.assertNotIn("may be lost", told.partition("<details>")[0])
+        self.assertNotIn("what happens if", told.partition("<details>")[0])
         self.assertIn("rule=module-to-fetch,assumption", told)
 
     def test_that_other_values_remove_such_a_module_is_told(self):
         text = (ROOT_MODULE + block('variable "stage"', 'default = "dev"') + block(
             'module "m"', 'source = "acme/m/aws"', "size = 5", 'count = var.stage == "prod" ? 5 : 1'))
-        self.assertIn('may be lost if `var.stage` is `"prod"`', self.edited(text, " 5", " 0"))
+        self.assertIn('what happens if `var.stage` is `"prod"`', self.edited(text, " 5", " 0"))
 
-    def test_a_module_counts_once_for_each_stack(self):
+    def test_a_module_of_several_stacks_counts_once(self):
         sides = ({f"{name}/main.tf": ROOT_MODULE + "".join(
-            block(f'module "{call}"', 'source = "acme/m/aws"', f"{call} = {size}") for call in "ab")
+            block(f'module "{call}"', 'source = "acme/m/aws"', f"{call} = {size}") for call in "abc")
             for name in ("dev", "prod")} for size in (1, 2))
-        self.assertIn("4 modules such as `module.a` in prod", self.above_the_fold(*sides))
+        self.assertIn("3 modules such as `module.a` in prod", self.above_the_fold(*sides))
 
     def test_several_stacks_in_the_middle_of_a_lead_are_only_named(self):
         sides = ({f"{name}/main.tf": block("terraform", block('backend "s3"', f'bucket = "{bucket}"', f'key = "{name}"'))
@@ -155,7 +155,7 @@ class ARiskSaysWhatIsAtStakeAndWhyThatIsOpen(Comment):
 
     def test_many_such_modules_are_counted(self):
         text = ROOT_MODULE + "".join(block(f'module "{name}"', 'source = "acme/m/aws"', f"{name} = 1") for name in "abc")
-        self.assertIn("to check 3 modules such as `module.a`.** The change may affect them.", self.edited(text, "= 1", "= 2"))
+        self.assertIn("to check 3 modules such as `module.a`\n", self.edited(text, "= 1", "= 2"))
 
     def test_no_sentence_points_to_the_fold_below_it(self):
         self.assertNotIn("If this is intended", self.edited(self.REMOTE, "size = 1", "size = 2"))
@@ -165,7 +165,7 @@ class ARiskSaysWhatIsAtStakeAndWhyThatIsOpen(Comment):
         self.assertIn("for all later changes. See *Code to paste* below.", told)
 
     def test_a_stack_whose_name_is_a_plain_word_is_called_a_stack(self):
-        told = self.edited(ROOT_MODULE + block("aws_s3_bucket.a"), "aws_s3_bucket", '" {', "terraform/main.tf")
+        told = self.edited(ROOT_MODULE + block("aws_s3_bucket.a", "policy = 1"), "= 1", '= file("a")', "terraform/main.tf")
         self.assertIn("cannot check the stack terraform", told)
 
 
@@ -219,7 +219,7 @@ class ARisk(Comment):
             {"dev.tfvars": 'v = "a"\nt = 2', "prod.tfvars": 'v = "b"\nt = 1'})
         self.assertRegex(text, r"(?s)\A### 🟡 This change may lose data: `var.v` changes\n.*"
                                r"\| prod \| 0–1 \| 0 \| \*\*0–1\*\* \| 🟡 \|\n"
-                               r"\| dev \| 0 \| 1 \| 0 \| 🟢 \|.*In prod, that puts at risk:\n- `aws_opensearch_domain.a`")
+                               r"\| dev \| 0 \| 1 \| 0 \| 🟢 \|.*\| `aws_opensearch_domain.a` in prod")
 
 
 class APass(Comment):

@@ -51,7 +51,7 @@ class Production(Reading):
     def test_it_is_named_among_the_readers_of_an_output(self):
         readers = {f"{name}/main.tf": READER for name in NAMES}
         self.change({**readers, "app/main.tf": BACKEND + block('output "o"', "value = «1¦2»")})
-        self.assertIn("In production, alpha,", self.text())
+        self.assertIn("in production, alpha,", self.text())
 
     def test_a_finding_in_a_shared_module_does_not_give_it_the_name_of_another(self):
         call = STAGE + block('module "m"', 'source = "../modules/m"', "stage = var.stage")

@@ -110,7 +110,7 @@ class AlikeThingsShareALine(Report):
         calls = ["".join(block(f'module "m{at}"', 'source = "a/b/c"', f'version = "{version}"') for at in range(5))
                  for version in "12"]
         self.assertRegex(self.after({"main.tf": calls[0]}, {"main.tf": calls[1]}).out,
-                         r"needs a download to check 5 modules such as\s+module.m0. Its source or version")
+                         r"to check 5 modules such as\s+module.m0.\n(.*\n)*.* and 3 more: Its source or\s+version")
 
     def test_a_long_list_of_unlike_ones_is_cut(self):
         many = "".join(block(f"aws_vpc.n{at}") for at in range(90))
