@@ -40,9 +40,9 @@ class Accepting(support.InStack):
                         'resource "aws_s3_bucket" "a" { bucket = "«a¦b»" }\n', encoding="utf-8")
         self.assertEqual("", baselines.faults_of(path, accept=True))
         with mock.patch("main.identity_symbol", lambda _: "another symbol"):
-            self.assertIn("FINGERPRINTS_CHANGED_IN", baselines.faults_of(path, accept=True))
-            next_version = baselines.main.FINGERPRINT_VERSION + 1
-            with mock.patch.dict(baselines.main.FINGERPRINTS_CHANGED_IN, {"another-rule": next_version}):
-                self.assertIn("FINGERPRINTS_CHANGED_IN", baselines.faults_of(path, accept=True))
-            with mock.patch.dict(baselines.main.FINGERPRINTS_CHANGED_IN, {"data-loss": next_version}):
+            self.assertIn("fingerprint_version", baselines.faults_of(path, accept=True))
+            next_version = baselines.main.Rule(fingerprint_version=baselines.main.FINGERPRINT_VERSION + 1)
+            with mock.patch.dict(baselines.main.FINDING_RULES, {"another-rule": next_version}):
+                self.assertIn("fingerprint_version", baselines.faults_of(path, accept=True))
+            with mock.patch.dict(baselines.main.FINDING_RULES, {"data-loss": next_version}):
                 self.assertEqual("", baselines.faults_of(path, accept=True))

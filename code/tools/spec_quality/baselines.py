@@ -19,7 +19,7 @@ The head says what the check must answer. `verdict` and `at risk` always count. 
 text is not there, and "-> TARGET" is a link.
 
 Below the files stands what each stage has produced. --accept rewrites that part, and never the head.
-It refuses another fingerprint until its rule has a higher version in FINGERPRINTS_CHANGED_IN.
+It refuses another fingerprint until its rule has a higher fingerprint_version.
 """
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ from case_tools import memory  # noqa: E402
 FOLDER = CODE / "tests" / "check" / "baselines"
 RECORDED = "\n=== recorded by baselines.py --accept\n"
 CHANGED_FINGERPRINT = ("a fingerprint has changed, so comments in open pull requests would lapse. Give its rule the next version"
-                       " in FINGERPRINTS_CHANGED_IN. If you have edited the files of the case, delete its recorded part.")
+                       " as fingerprint_version. If you have edited the files of the case, delete its recorded part.")
 EDIT = re.compile(r"«(.*?)¦(.*?)»", re.DOTALL)
 PLACE = re.compile(r"([\w./-]+\.(?:tf|tofu|tfvars|hcl|json|ya?ml)):(\d+)\b")
 Facts = dict[str, list[str]]  # the lines for each key of a head
