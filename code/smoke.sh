@@ -16,8 +16,9 @@ if [ -z "$tool" ]; then
     exit 0
 fi
 unset TF_CLI_ARGS TF_CLI_ARGS_graph TF_CLI_ARGS_init TF_LOG
-export CHECKPOINT_DISABLE=1 PYTHONDONTWRITEBYTECODE=1 PYTHONPATH="$code"
+export CHECKPOINT_DISABLE=1 PYTHONDONTWRITEBYTECODE=1
 exec python3 - "$tool" "$code/main.py" "$@" <<'PYTHON'
+import py_compile
 import re
 import shutil
 import subprocess
@@ -26,9 +27,12 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
+TOOL, MINIGRAPH, *DIRECTORIES = sys.argv[1:]
+BUILD = tempfile.TemporaryDirectory()  # Compiling takes longer than any graph, so it is done once.
+COMPILED = py_compile.compile(MINIGRAPH, f"{BUILD.name}/main.pyc", doraise=True)
+sys.path.insert(0, BUILD.name)
 import main
 
-TOOL, MINIGRAPH, *DIRECTORIES = sys.argv[1:]
 NAME = r'"((?:[^"\\]|\\.)*)"'
 NO_INIT = re.compile(r"\b(tofu|terraform) (init|get)\b")
 
@@ -66,7 +70,7 @@ def compared(directory):
         return "differs", ["there is no such directory"]
     if not main.configuration_files(directory):
         return "skipped", ["it holds no configuration"]
-    our_failure, ours, our_complaint = said(sys.executable, MINIGRAPH, f"-chdir={directory}", "graph")
+    our_failure, ours, our_complaint = said(sys.executable, COMPILED, f"-chdir={directory}", "graph")
     failed, theirs, complaint = said(TOOL, f"-chdir={directory}", "graph", "-type=plan")
     if failed and NO_INIT.search(complaint):
         return "skipped", ["it needs `init` first"]

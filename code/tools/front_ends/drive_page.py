@@ -16,6 +16,11 @@ import measure_layout
 from pictures import CODE, FLAGS, pages
 from playwright.sync_api import sync_playwright
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "recorded_cases"))
+from case_tools import compiled  # noqa: E402
+
+PROGRAM = compiled(CODE / "main.py")
+
 
 def services(count: int) -> str:
     """Return a stack of so many resources: a network, and nine for each service."""
@@ -46,7 +51,7 @@ class ThePage(unittest.TestCase):
         self.addCleanup(self.assertEqual, [], faults)
 
     def ask(self, *words):
-        return subprocess.run([sys.executable, CODE / "main.py", *words], cwd=self.stack, check=True, text=True,
+        return subprocess.run([sys.executable, PROGRAM, *words], cwd=self.stack, check=True, text=True,
                               capture_output=True).stdout
 
     def open(self, *words, node=""):
@@ -298,7 +303,7 @@ class ThePage(unittest.TestCase):
 
     def test_a_click_on_a_touched_stack_opens_its_steps(self):
         file = self.scratch / "page.html"
-        file.write_text(pages([sys.executable, str(CODE / "main.py")])["page-change.png"].text)
+        file.write_text(pages([sys.executable, PROGRAM])["page-change.png"].text)
         self.page.goto(file.as_uri())
         self.assertEqual([["stacks/orders"], ["stacks/web"], ["stacks/reports"]],
                          [self.boxes(each) for each in (".fail", ".pass", ".reader")])

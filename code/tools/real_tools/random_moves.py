@@ -15,6 +15,9 @@ import tempfile
 from pathlib import Path
 from random import Random
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "recorded_cases"))
+from case_tools import compiled  # noqa: E402
+
 EDITS_OF_A_STACK = 10
 REPETITIONS = {"": [""], "count = 1": ["[0]"], "count = 2": ["[0]", "[1]"], 'for_each = toset(["x"])': ['["x"]']}
 RESOURCES = ["terraform_data.a", "terraform_data.b", "terraform_data.c"]
@@ -134,12 +137,13 @@ def main() -> int:
     parser.add_argument("--program", type=Path, help="the minigraph to check, if not main.py",
                         default=Path(__file__).resolve().parents[2] / "main.py")
     options = parser.parse_args()
+    program = Path(compiled(options.program.resolve()))
     if options.count < 1 or not shutil.which(options.tool):
         parser.error(f"this needs a positive --count, and {options.tool} on the PATH")
     results = []
     for seed in range(options.seed, options.seed + options.count):
         with tempfile.TemporaryDirectory() as name:
-            results += check_stack(seed, Path(name), options.tool, options.program.resolve())
+            results += check_stack(seed, Path(name), options.tool, program)
     print(f"{sum(results)} of {len(results)} forecasts equal the plan, in {options.count} stacks.")
     return 0 if results and all(results) else 1
 
