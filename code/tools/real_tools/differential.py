@@ -14,6 +14,22 @@ only in its apply, are counted apart.
 
 A difference is cut down to the fewest moves, blocks and arguments that still show it, and left in a directory with
 step1, step2, ... and a script. Stacks with modules need tofu, and the provider hashicorp/local for their data sources.
+
+The known differences from OpenTofu 1.11.5 are in outputs/docs/engine.md. These are the cases behind its last
+paragraph, where a and b are terraform_data resources:
+
+- For a new a, keys(terraform_data.a.output) and startswith("x-${terraform_data.a.id}", "x-") are unknown in our plan.
+  OpenTofu shows the result.
+- false ? distinct(["b", terraform_data.a.id]) : range(3) is a list of numbers here. In OpenTofu both branches decide
+  the type, so it is one of strings. A null can also go into our state without its type.
+- An update of a removes triggers_replace = false ? "c" : null, a null with a type. Our plan keeps the id, and
+  OpenTofu's shows it as unknown.
+- We can compute what OpenTofu refuses for its types: false ? {} : { a = { tags = null }, b = { tags = ["x"] } }, or a
+  join over a set with try(terraform_data.a[0].output, "c").
+- We refuse range(1, 1, 0), for which OpenTofu gives an empty list.
+- b refers to a whole module, which passes a only to a block with count = 0. Only here does b wait for a.
+- Our state can keep dependencies that OpenTofu drops: a deleted resource that an object needed through other blocks,
+  and the replace_triggered_by of an updated resource in a module.
 """
 
 from __future__ import annotations

@@ -12,6 +12,8 @@ A line is printed for each "verdict" and "headline" that differs, for each commi
     unused     A local value that is added and never used is not blamed.
     naming     The report names or counts all that is at risk. This is law 1 of report_laws.py.
 
+Git can pair equal lines of different blocks, so look at the diff before you fix a place.
+
 The exit code is 1 if a law is broken, and 2 if an argument is wrong or no commit could be replayed.
 """
 from __future__ import annotations

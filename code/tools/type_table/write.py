@@ -10,6 +10,13 @@ The types of aws, azurerm and google that hold data are also read in the major r
 A type gets a row only if corrections.txt says what is lost with it, or harmless_types.txt that nothing is, because a row
 without "data" lets the type be destroyed. The types that neither file has are printed, and so are those that have a page in
 the provider's documents but were not found in its source.
+
+Small providers get rules for every type. Of a large one, a type that used_types.txt lacks gets the row "NAME | unrated".
+The older releases of aws come from a second clone, Pulumi's fork. google is read from both google and google-beta, and a
+rule on which they differ becomes uncertain. A new provider needs its owner in OWNERS or OWNERS_WITHOUT_RULES.
+
+A release is a tag, or a newer release branch. For a missing clone, the command that makes it is printed, and so is each
+file that a clone lacks. Empty the folder of --cache after you change the reader.
 """
 from __future__ import annotations
 
