@@ -214,3 +214,13 @@ class AJobNeedsNoPlanForWhatItDoesNotCheck(Planning):
         for second, status in ((plan, 0), (plan.replace("%", "%25"), 0), (LOSS.decode(), 1)):
             self.files({"a.json": f"[command]terraform-bin show -json tfplan\n{plan}\n::debug::stdout: {second}%0A\n"})
             self.assertEqual(status, self.status("-plan=a.json"))
+
+
+class AStackMayBeNamedLikeAFormat(Planning):
+
+    def test_and_its_name_in_a_path_singles_it_out(self):
+        self.edit(files={})
+        stack = self.text("app/main.tf").replace("lower(var.owner)", "«var.owner¦lower(var.owner)»")
+        self.edit(files={"app/main.tf": "", "cache/main.tf": stack, "log/main.tf": stack})
+        self.assertEqual("pass", self.reviewed({f"plans/{name}.json": shown("prod") for name in ("cache", "log")},
+                                               "-plan=plans")[1]["verdict"])

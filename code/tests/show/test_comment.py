@@ -124,6 +124,11 @@ class ARiskSaysWhatIsAtStakeAndWhyThatIsOpen(Comment):
     def test_a_module_that_is_not_here_may_destroy_anything(self):
         self.assertIn("| ? | 0–1 | **?** |", self.edited(self.REMOTE, "size = 1", "size = 2"))
 
+    def test_a_file_at_stake_keeps_its_first_dot(self):
+        self.commit({"main.tf": ROOT_MODULE + block("x_y.a"), ".run.sh": "terraform apply -var-file=a.tfvars\n"})
+        self.files({".run.sh": "terraform apply -var-file=b.tfvars\n"})
+        self.assertRegex(self.done("review", "-since=HEAD"), r"at stake: (/\S*/)?\.run\.sh")
+
     def test_edits_with_one_doubt_share_a_row_and_its_advice(self):
         told = self.edited(ROOT_MODULE + block("acme_hook.a", "patch = 1") + block("acme_hook.b", "patch = 1"), "= 1", "= 2")
         self.assertIn("| whether a change of patch replaces `acme_hook` | `main.tf:5`, `main.tf:8` |"
