@@ -34,8 +34,9 @@ def title() -> str:
     """Return what a comment calls its job, as in "infra / plan (prod)"."""
     names = os.environ.get("GITHUB_WORKFLOW"), os.environ.get("GITHUB_JOB")
     job = given_name() or " / ".join(os.path.basename(each) for each in names if each)
-    values = (value for each in matrix().values()
-              for value in (each.values() if isinstance(each, dict) else [each]))
+    # Of an object, only the first value counts, which is usually its name.
+    values = (next(iter(each.values()), "") if isinstance(each, dict) else each
+              for name, each in matrix().items() if not re.search("(?i)token|secret|passw", name))
     leg = ", ".join(str(each) for each in values if each != job)
     text = f"{job[-MAX_NAME // 2:]} ({leg})" if leg else job
     return re.sub(r"[`\s]+", " ", text)[:MAX_NAME]
@@ -48,10 +49,10 @@ def marker_of(name: str) -> str:
     return f"<!-- minigraph {hashlib.sha256(name.encode()).hexdigest()[:16]} -->"
 
 
-def identity(request: dict[str, Any]) -> str:
+def identity(request: dict[str, Any], with_inputs: bool = True) -> str:
     """Return all that sets this use apart, without what changes from one push to the next."""
     workflow = os.environ.get("GITHUB_WORKFLOW_REF", "").partition("@")[0]
-    inputs = [given_name()] if given_name() else [
+    inputs = [given_name()] if given_name() or not with_inputs else [
         given("DIRECTORY") or ".", given("PLANS").replace(os.environ.get("RUNNER_TEMP", ""), ""),
         re.sub(r"-+since[= ]+\S+", "", given("ARGUMENTS")).strip()]
     text = json.dumps([workflow or os.environ.get("GITHUB_WORKFLOW"), os.environ.get("GITHUB_JOB"),

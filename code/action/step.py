@@ -160,14 +160,17 @@ def put_comment(place: PullRequest, request: dict[str, Any], outcome: Outcome) -
     comments = dict(place.own_comments())
     own = without_twins({path: body for path, body in comments.items() if body.startswith(marker)})
     older = [path for path, body in comments.items() if body.startswith(marker_of(given_name()))]
+    head = request["head"].get("sha", "")
+    footer = head and f"\n<sub>minigraph, for commit {head[:7]}</sub>\n"
+    job = f"\n{marker_of(identity(request, with_inputs=False))}\n"
+    if not own:  # its inputs may have changed since the last push, as a list of folders does
+        older += [path for path, body in comments.items() if job in body and footer not in body]
     is_idle = not outcome.status and UNTOUCHED.search(outcome.report)
     if is_idle and not (own or older):
         return
-    head = request["head"].get("sha", "")
-    footer = head and f"\n<sub>minigraph, for commit {head[:7]}</sub>\n"
+    body = f"{marker}\n{framed(outcome)}{footer}{job}{Stamp.of_this_job()}\n"
     # Several legs may take an older comment for theirs at the same moment, so none edits it.
-    place.keep_comment(f"{marker}\n{framed(outcome)}{footer}\n{Stamp.of_this_job()}\n", older + own,
-                       may_edit=bool(own) or not matrix())
+    place.keep_comment(body, older + own, may_edit=bool(own) or not matrix())
 
 
 def write_comment(event: dict[str, Any], token: str, outcome: Outcome) -> None:

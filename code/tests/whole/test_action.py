@@ -174,6 +174,14 @@ class TheComment(InJob):
                 self.step()
         self.assertEqual(["plan (dev", "plan (prod", "lint (dev"], [re.search("`([^,]*)", each)[1] for each in self.hub.bodies()])
 
+    def test_other_arguments_take_over_that_of_an_earlier_push_but_not_of_this_one(self):
+        self.push(LOSS)
+        self.step(arguments="-all")
+        self.push({"main.tf": bucket("a")})
+        for arguments, signs in (("-no-color", "🟢"), ("", "🟢🟢")):
+            self.step(arguments=arguments)
+            self.assertEqual(signs, self.signs())
+
     def test_so_do_two_calls_of_a_reusable_workflow(self):
         for run, job in ((1, 1), (1, 2), (2, 3), (2, 4)):
             self.hub.variables.update(GITHUB_RUN_ID=str(run), JOB_CONTEXT=json.dumps({"check_run_id": job}))
