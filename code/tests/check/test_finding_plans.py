@@ -66,7 +66,8 @@ class NothingThatIsMeantAsAPlanIsPassedOver(Planning):
                            ("reports/plan-summary.txt", "No changes. "), ("plan-errors-dev.log", ""),
                            ("bin/terraform-plan-summary", b"\x7fELF\0"), ("bin/tf-plan", "#!/bin/sh\necho Error: no")):
             self.assertEqual(0, self.beside_dev({name: text}).status, name)
-        self.assertEqual(1, self.beside_dev({"app/dev/prod.tfplan": ""}).status)
+        for name in ("prod.tfplan", "plan-prod-eu.txt", "tfplan-network"):
+            self.assertEqual(1, self.beside_dev({f"app/dev/{name}": ""}).status, name)
 
     def test_folders_that_link_to_each_other_are_searched_once(self):
         self.beside_dev({f"{number}/log": "a" for number in range(12)})
@@ -195,6 +196,8 @@ class AJobNeedsNoPlanForWhatItDoesNotCheck(Planning):
         self.twins()
         self.files({"envs/dev/tfplan": shown()})
         self.assertEqual([1, 1], [self.status(f"-plan={each}", "envs/prod") for each in (".", "envs/dev/tfplan")])
+        self.files({"dev-x.json": shown()})
+        self.assertEqual(3, self.status("-plan=dev-x.json", "envs/prod"))
 
     def test_nor_its_loss(self):
         self.twins()

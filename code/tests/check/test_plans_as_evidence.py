@@ -162,7 +162,7 @@ class AnyOtherPlanLeavesTheForecast(Planning):
         for plan, why in ((shown("dev"), "another value of var.stage"), (shown("prod", complete=False), "-target"),
                           (shown("prod", resource_changes=[]), "-target"), (shown("prod", errored=True), "has failed"),
                           (shown("prod", actions=["delete"]), "-destroy"), (shown("prod", actions=["create"]), "no existing"),
-                          (shown("prod", bucket={"constant_value": "a"}), "another aws_s3_bucket.a"),
+                          (shown("prod", bucket={"constant_value": "a"}), "different aws_s3_bucket.a"),
                           (shown("prod", configuration={"root_module": {}}), "other blocks")):
             with self.subTest(why):
                 stakes = self.with_plans(dev=shown(), prod=plan)["stakes"]

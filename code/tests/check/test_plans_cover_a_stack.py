@@ -35,7 +35,9 @@ class APlanOfDevDoesNotSpeakForProd(Covering):
         self.assertEqual("risk", self.verdict({"dev.json": "dev", "qa.json": "qa"}))
 
     def test_nor_a_stack_whose_name_only_has_such_a_word(self):
-        self.assertEqual("risk", self.verdict({"a.json": "dev"}, stack="dev-portal"))
+        for stack in ("dev-portal", "prod-catalog", "nonprod/app"):
+            self.setUp()
+            self.assertEqual("risk", self.verdict({"a.json": "dev"}, stack=stack), stack)
 
     def test_a_loss_that_is_accepted_for_dev_is_not_accepted_for_the_others(self):
         self.edit(files={})
@@ -69,12 +71,13 @@ class PlansCoverAStack(Covering):
 
     def test_if_one_is_of_production(self):
         for plans in ({"a.json": "Production"}, {"prod.json": "p"}, {"a.json": "shop-dev", "b.json": "shop-prd"},
-                      {"dev.json": "a", "prod-eu.json": "b", "prod-us.json": "c"}):
+                      {"dev.json": "a", "prod-eu.json": "b", "prod-us.json": "c"}, {"a.json": "dev", "b.json": "prod-eu"}):
             self.assertEqual("pass", self.verdict(plans), plans)
 
     def test_but_not_if_one_only_mentions_it(self):
         for plans in ({"prod-dr.json": "a"}, {"plan-fix-prod-names/a.json": "a"}, {"prod.json": "dev"},
                       {"a.json": shown("dev", owner="production")}, {"dev.json": "dev", "prod-dr.json": "prod-dr"},
+                      {"a.json": shown("pr-12", owner="production")},
                       {"a.json": "pre-prod"}, {"app/dev/a.json": "dev", "app/prod/a.json": "dev"}):
             self.assertEqual("risk", self.verdict(plans), plans)
 
@@ -114,3 +117,7 @@ class APathChoosesOnlyWithNoWordLeftOver(Covering):
         for name, verdict in (("prod-dr.json", "risk"), ("plan-fix-prod-names/plan.json", "risk"),
                               ("build/app-prod.json", "pass"), ("plan-prod-4711/plan.json", "pass")):
             self.assertEqual(verdict, self.verdict({"dev.json": "a", name: "a"}, files=files), name)
+
+    def test_a_word_of_all_paths_is_not_left_over(self):
+        files = {f"app/{name}.tfvars": 'stage = "a"' for name in ("dev", "prod")}
+        self.assertEqual("pass", self.verdict({"shop-dev.json": "a", "shop-prod.json": "a"}, files=files))

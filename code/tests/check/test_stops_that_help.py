@@ -1,9 +1,13 @@
 """A stop is needed, and its advice does no harm."""
 from __future__ import annotations
 
+from itertools import product
+
 from check.test_advice_that_works import Following
 from native import ROOT_MODULE, block, lock
 from support import unwrapped
+
+LOCKED = lock("azurerm", "4.81.0")
 
 
 class Stopping(Following):
@@ -57,10 +61,15 @@ class AnOwnNameIsNoUse(Stopping):
 class WhatIsInAStorageAccountGoesWithIt(Stopping):
 
     def test_by_id_or_by_name(self):
-        for kind, key in (("container", "id"), ("share", "id"), ("queue", "id"), ("table", "id"), ("container", "name")):
+        for kind, key, locked in product(("container", "share", "queue", "table"), ("id", "name"), ({}, LOCKED)):
             child = block(f"azurerm_storage_{kind}.a", 'name = "a"', f"storage_account_{key} = azurerm_storage_account.a.{key}")
-            self.verdict(block("azurerm_storage_account.a", 'name = "«one¦two»"') + child, **lock("azurerm", "4.81.0"))
+            self.verdict(block("azurerm_storage_account.a", 'name = "«one¦two»"') + child, **locked)
             self.assertEqual(["data-loss"] * 2, [each["rule"] for each in self.answer["findings"]], (kind, key))
+
+    def test_but_to_go_from_its_name_to_its_id_is_no_sure_loss(self):
+        for kind, locked in product(("container", "queue"), ({}, LOCKED)):
+            child = block(f"azurerm_storage_{kind}.a", "storage_account_«name¦id» = azurerm_storage_account.a.«name¦id»")
+            self.assertNotEqual("fail", self.verdict(block("azurerm_storage_account.a", 'name = "one"') + child, **locked), kind)
 
 
 class AdviceDoesNoHarm(Stopping):
@@ -71,7 +80,8 @@ class AdviceDoesNoHarm(Stopping):
         self.assertNotIn("other/main.tf", self.report())
 
     def test_a_new_backend_has_two_outcomes(self):
-        self.checked(block("terraform", 'backend "s3" { key = "«a¦b»" }') + block("aws_s3_bucket.a", 'bucket = "«a¦b»"'))
+        self.checked(block("terraform", 'backend "s3" { key = "«a¦b»" }') + "".join(
+            block(f"aws_s3_bucket.{name}", f'bucket = "{name}«1¦2»"') for name in "abcdef"))
         self.assertRegex(self.report(), "-migrate-state.*the apply destroys.*With an empty state")
 
     def test_a_moved_block_stands_once_although_environments_need_different_ones(self):

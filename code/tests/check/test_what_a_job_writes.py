@@ -1,8 +1,8 @@
 """What a CI job writes into its checkout is no part of the change."""
 from __future__ import annotations
 
-from check.test_plans_as_evidence import VARIABLES, Planning, shown
-from check.test_what_a_plan_speaks_for import NAME
+from check.test_plans_as_evidence import LOWER, VARIABLES, Planning, shown
+from check.test_what_a_plan_speaks_for import NAME, backend
 from native import ROOT_MODULE, block
 
 
@@ -44,6 +44,23 @@ class OnlyCommitsAreCompared(InAJob):
         for ignored in ("vendor\n", "other\n"):
             self.edit(NAME, block('module "m"', 'source = "../vendor/m"', 'name = "«a¦b»"'), {".gitignore": ignored})
             self.assertIn("loses data", self.job({"vendor/m/main.tf": module}))
+
+    def test_a_copy_of_an_edited_file_has_that_edit(self):
+        for tracked in ({}, {"app/a.txt": "none"}):
+            self.edit('file("a.txt")', files={"config/prod.txt": "«a¦b»", **tracked})
+            self.assertIn("loses data", self.job({"app/a.txt": "b"}))
+
+    def test_a_tfvars_file_that_is_asked_for_by_name_is_in_both_revisions(self):
+        settings = block('environment "a"', 'stacks = ["app"]', 'var_files = ["app/ci.tfvars"]')
+        self.commit({".minigraph.hcl": settings})
+        stack = ROOT_MODULE + VARIABLES + block("aws_s3_bucket.a", f"bucket = {NAME}")
+        self.commit({"app/main.tf": stack})
+        self.files({"app/main.tf": stack.replace("var.owner", "lower(var.owner)")})
+        self.assertIn("This change passes", self.job({"app/ci.tfvars": 'owner = "a"\nstage = "b"'}))
+
+    def test_a_backend_of_the_job_may_be_one_of_several(self):
+        self.edit(files={"app/main.tf": block('provider "aws"') + VARIABLES + block("aws_s3_bucket.a", f"bucket = {LOWER}")})
+        self.assertIn("others", self.job({"app/backend.tf": backend("a"), "a.json": shown("one")}, "-plan=."))
 
     def test_the_option_needs_a_revision(self):
         self.assertIn("-committed needs -since", self.refused("review", "-committed"))
