@@ -74,6 +74,64 @@ class OneThatCreatesWhatShouldExistMayHaveAnotherState(Planning):
             self.assertIn("creates aws_s3_bucket.a, which should exist", self.report())
 
 
+class OneWithTheValuesOfAnotherEnvironmentIsNotOfThisOne(Planning):
+
+    def verdict(self, planned_owner, prod="", dev=""):
+        """Plan both. Prod has the default owner, and the tfvars file of dev sets another."""
+        self.setUp()
+        stack = ROOT_MODULE + block('variable "stage"') + block('variable "owner"', 'default = "acme"')
+        stack += block("aws_s3_bucket.a", 'bucket = "${var.owner}-${«var.stage¦lower(var.stage)»}"')
+        self.edit(files={"app/main.tf": stack, "app/prod.tfvars": prod + "\n", "app/dev.tfvars": dev + 'owner = "us"\n'})
+        plans = {"dev": shown("a", owner="us"), "prod": shown("b", owner=planned_owner)}
+        for plan in plans.values():
+            plan["configuration"]["root_module"]["variables"]["owner"] = {"default": "acme"}
+        return self.with_plans(**plans)["verdict"]
+
+    def test_also_if_this_one_leaves_them_to_their_defaults(self):
+        for prod in ("# all defaults", '«owner = "acme"¦»'):
+            self.assertEqual("risk", self.verdict("us", prod), prod)
+            self.assertIn("has the variables of dev", self.report())
+
+    def test_a_job_may_still_override_a_default(self):
+        self.assertEqual(["pass", "pass"], [self.verdict("acme"), self.verdict("third")])
+
+    def test_even_with_one_value_that_the_other_has_too(self):
+        self.assertEqual("pass", self.verdict("us", dev='stage = "a"\n'))
+
+
+class OnePlanDoesNotSettleTwoRuns(Planning):
+
+    def verdict(self, places, **second):
+        plan = shown("one", timestamp="2026-05-04T10:00:00Z")
+        self.put()
+        self.files({f"plans/{place}/a.json": each for place, each in zip(places, (plan, {**plan, **second}))})
+        return self.again()["verdict"]
+
+    def test_of_one_stack(self):
+        self.edit(files={})
+        self.assertEqual("risk", self.verdict(["app/dev", "app/prod"]))
+        self.assertRegex(self.report(), r"is the same as \S*plans/app/dev/a.json")
+
+    def test_nor_of_two_units(self):
+        unit = block("terraform", 'source = "../app"') + 'inputs = { stage = "one", owner = get_env("O") }\n'
+        module = VARIABLES + block("aws_s3_bucket.a", f"bucket = {LOWER}")
+        self.edit(files={"app/main.tf": module, "dev/terragrunt.hcl": unit, "prod/terragrunt.hcl": unit})
+        self.assertEqual("risk", self.verdict(["dev", "prod"]))
+
+    def test_equal_plans_from_different_times_are_two(self):
+        self.edit(files={})
+        self.assertEqual("pass", self.verdict(["app/dev", "app/prod"], timestamp="2026-05-04T10:00:01Z"))
+
+    def test_so_are_different_ones_from_the_same_second(self):
+        self.edit(files={})
+        self.assertEqual("pass", self.verdict(["app/dev", "app/prod"], **shown("two")))
+
+    def test_a_copy_that_does_not_count_anyway_leaves_the_original_alone(self):
+        self.edit()
+        plan = shown(timestamp="2026-05-04T10:00:00Z")
+        self.assertEqual(["plan", "forecast"], [each["from"] for each in self.with_plans(dev=plan, prod=plan)["evidence"]])
+
+
 class ItClearsOnlyTheFilesThatItReads(Planning):
 
     def test_whatever_chooses_the_folder(self):
