@@ -89,11 +89,13 @@ def begin_and_count(*given, **named):
     begin_journal(*given, **named)
 main.Journal.__init__ = begin_and_count
 """
+# It sleeps in slices, since Python handles a signal that comes just before a sleep only after it.
 SLOW_CREATE = """
 provider = main.PROVIDERS["terraform_data"]
 create_now = provider.create
 def create_slowly(planned, runtime):
-    time.sleep({pause})
+    for _ in range(10 * {pause}):
+        time.sleep(0.1)
     return create_now(planned, runtime)
 provider.create = create_slowly
 """
