@@ -161,31 +161,28 @@ class AMovedFolderKeepsItsWrittenKey(Reporting):
             self.assertEqual("risk", self.verdict(**{"ci.sh": f'terraform init -backend-config="{option}"'}))
 
 
-class AWorkspaceIsInEveryMapWithoutAFallback(Reporting):
+class AMapThatLacksAWorkspaceRulesNoneOut(Reporting):
 
-    def lost_in(self, lookup="local.names[terraform.workspace]", more="", names='{ test = "a", live = "b" }', **files):
-        """Delete a bucket that one table has for three workspaces, and return where it is lost."""
-        self.setUp()
-        tables = block("locals", 'all = { default = "c", test = "d", live = "e" }', f"names = {names}")
-        bucket = block("aws_s3_bucket.a", "bucket = local.kept")
-        answer = self.checked(tables + block("locals", "kept = local.all[terraform.workspace]")
-                              + block("aws_sns_topic.t", f"name = {lookup}") + more + f"«{bucket}¦»", **files)
-        return sorted({each["environment"].split()[-1] for each in answer["stakes"] if each["what"] == "aws_s3_bucket.a"})
+    TABLES = block("locals", 'all = { default = "c", dev = "d", prod = "«e¦f»" }') + block(
+        "aws_s3_bucket.a", "bucket = local.all[terraform.workspace]")
 
-    def test_no_other_is_reported(self):
-        self.assertEqual(["live", "test"], self.lost_in())
-        self.assertEqual(["live", "test"], self.lost_in("lookup(local.names, terraform.workspace)"))
-        self.assertEqual(["live"], self.lost_in("var.v[terraform.workspace]", block('variable "v"', 'default = { live = "a" }')))
+    def test_since_a_job_may_supply_the_key(self):
+        for table, more in (("var.v", block('variable "v"', 'default = { dev = "a" }')),
+                            ("local.v", block("locals", 'v = merge({ dev = "a" }, var.w)') + block('variable "w"', "default = {}")),
+                            ("local.v", block("locals", 'v = jsondecode(file("keys.json"))'))):
+            self.setUp()
+            topic = block("aws_sns_topic.t", f"name = {table}[terraform.workspace]")
+            answer = self.checked(self.TABLES + topic + more, **{"keys.json": '{"dev": "a"}'})
+            self.assertIn(("workspace prod", "aws_s3_bucket.a"), [(each["environment"], each["what"]) for each in answer["stakes"]])
 
-    def test_a_map_with_a_fallback_rules_none_out(self):
-        for lookup in ('lookup(local.names, terraform.workspace, "x")', 'try(local.names[terraform.workspace], "x")',
-                       'terraform.workspace == "default" ? "x" : local.names[terraform.workspace]',
-                       'terraform.workspace == "default" || local.names[terraform.workspace] == "a"'):
-            self.assertIn("default", self.lost_in(lookup), lookup)
+    def test_every_command_answers_at_the_root_of_a_monorepo(self):
+        topic = block("aws_sns_topic.t", 'name = { dev = "a" }[terraform.workspace]')
+        self.checked("", **{"main.tf": "", "app/main.tf": ROOT_MODULE + self.TABLES + topic,
+                            "network/main.tf": ROOT_MODULE + block("data.aws_vpc.main", 'id = "vpc-1"')})
+        for command in ("order", "order -since=HEAD", "graph", "diff HEAD"):
+            self.assertIn("app", self.done(*command.split()))
 
-    def test_nor_does_one_that_ci_sets(self):
-        self.assertIn("live", self.lost_in("var.v[terraform.workspace]", block('variable "v"', 'default = { test = "a" }'),
-                                           **{"ci.sh": 'export TF_VAR_v="$NAMES"'}))
-
-    def test_nor_one_that_loses_its_key_in_this_change(self):
-        self.assertIn("live", self.lost_in(names='{ test = "a"«, live = "b"¦» }'))
+    def test_a_lookup_behind_an_operator_that_may_skip_it_requires_no_key(self):
+        topic = block("aws_sns_topic.t", 'name = terraform.workspace == "qa" || { dev = "a" }[terraform.workspace] == "a"')
+        self.checked(topic + block("aws_vpc.v", 'tags = { a = "«b¦c»" }'))
+        self.assertIn("other", self.run_main("diff", "-all", "HEAD").out)
