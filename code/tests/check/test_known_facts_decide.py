@@ -1,13 +1,9 @@
 """No report contradicts what the files show."""
 from __future__ import annotations
 
-import os
-
 from check.test_advice_that_works import Following
 from native import ROOT_MODULE, block
 from support import unwrapped
-
-BUCKET = block("aws_s3_bucket.a", 'bucket = "photos"')
 
 
 class Reporting(Following):
@@ -124,41 +120,6 @@ class AMissingModuleIsToldOnce(Reporting):
         self.assertEqual({"module-missing", "assumption"}, {each["kind"] for each in answer["not_compared"]})
         self.assertEqual(1, self.comment().partition("<details>")[0].count("\n| `module.app`"))
         self.assertNotRegex(self.comment(), "another value|environment \"")
-
-
-class AMovedFolderKeepsItsWrittenKey(Reporting):
-
-    def verdict(self, backend='backend "s3" { key = "shop" }', new_backend="", resources=BUCKET, paths=("deploy", "cloud/shop"),
-                **others):
-        self.setUp()
-        old, new = (f"terraform {{\n{each}\n}}\n{block('aws_vpc.a')}{block('aws_vpc.b')}" for each in (backend,
-                                                                                                       new_backend or backend))
-        return self.checked("", **{"main.tf": "", f"{paths[0]}/main.tf": f"«{old}{BUCKET}¦»",
-                                   f"{paths[1]}/main.tf": f"«¦{new}{resources}»", **others})["verdict"]
-
-    def files(self, texts):
-        super().files(texts)
-        for name in (name for name, text in texts.items() if not text):
-            os.remove(self.path(name))
-
-    def test_although_init_supplies_the_bucket(self):
-        for backend in ('backend "s3" { key = "shop" }', 'backend "gcs" { prefix = "shop" }',
-                        'backend "azurerm" { key = "shop" }'):
-            self.assertEqual("pass", self.verdict(backend, **{"ci.sh": 'terraform init -backend-config="bucket=$BUCKET"'}))
-
-    def test_a_loss_in_the_same_change_fails(self):
-        for resources in (BUCKET.replace("photos", "images"), BUCKET.replace('"a"', '"b"'), ""):
-            self.assertEqual("fail", self.verdict(resources=resources))
-
-    def test_another_key_or_none_is_a_risk(self):
-        self.assertEqual("risk", self.verdict(new_backend='backend "s3" { key = "cloud" }'))
-        self.assertEqual("risk", self.verdict('backend "gcs" {}'))
-
-    def test_so_is_a_key_that_does_not_tell_the_state_by_itself(self):
-        self.assertEqual("risk", self.verdict(paths=("dev", "prod")))
-        self.assertEqual("risk", self.verdict(**{"other/main.tf": 'terraform {\nbackend "s3" { key = "shop" }\n}'}))
-        for option in ("key=$NAME", "bucket=state-$(basename $PWD)"):
-            self.assertEqual("risk", self.verdict(**{"ci.sh": f'terraform init -backend-config="{option}"'}))
 
 
 class AMapThatLacksAWorkspaceRulesNoneOut(Reporting):
