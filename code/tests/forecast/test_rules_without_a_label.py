@@ -20,7 +20,7 @@ class WithRows(Following):
 
     def setUp(self):
         super().setUp()
-        lines = sorted([*main.TYPE_TABLE.strip().splitlines(), *self.rows], key=lambda line: line.partition(" ")[0])
+        lines = sorted({*main.TYPE_TABLE.strip().splitlines(), *self.rows}, key=lambda line: line.partition(" ")[0])
         patch = mock.patch.object(main, "TYPE_TABLE", "\n".join(["", *lines, ""]))
         patch.start()
         self.addCleanup(patch.stop)
@@ -82,10 +82,24 @@ class RulesHoldForTheSourcesThatWereRead(WithRows):
         for source in ("Mill/Lumber", "registry.opentofu.org/mill/lumber", "mirror.example.com/mill/timber"):
             self.assertEqual("pass fail fail", self.verdicts("lumber_store", source=source), source)
 
-    def test_another_publisher_gets_neither_rules_nor_labels(self):
+    def test_another_publisher_gets_no_rules_and_no_label_but_that_a_type_holds_data(self):
         for source in ("acme/lumber", "example.com/acme/lumber", ""):
-            for kind in ("lumber_store", "lumber_nail"):
-                self.assertEqual("risk risk risk", self.verdicts(kind, source=source), source)
+            self.assertEqual("risk risk risk", self.verdicts("lumber_nail", source=source), source)
+            self.assertEqual("risk risk fail", self.verdicts("lumber_store", source=source), source)
+
+    def test_a_touched_stack_with_another_publisher_changes_no_verdict_on_its_neighbour(self):
+        needs = block("terraform", block("required_providers", 'lumber = { source = "acme/lumber" }'),
+                      'backend "s3" { key = "b" }')
+        own = block("terraform", block("required_providers", 'lumber = { source = "mill/lumber" }'),
+                    'backend "s3" { key = "a" }')
+        for folder in ("aa", "zz"):
+            for kind, verdict in (("lumber_store", "fail"), ("lumber_shed", "risk")):
+                for edit in (block(f"{kind}.a", 'site = "«a¦b»"'), f"«{block(f'{kind}.a')}¦»"):
+                    self.setUp()
+                    answer = self.checked("", **{
+                        "main.tf": "", "mm/main.tf": own + block("lumber_nail.n") + edit,
+                        f"{folder}/main.tf": needs + block(f"{kind}.b") + block('output "o"', "value = «1¦2»")})
+                    self.assertEqual(verdict, answer["verdict"], (folder, edit))
 
     def test_the_report_names_the_sources_that_have_rules(self):
         [part] = self.answer(block("lumber_store.a", "shelves = «1¦2»"), source="")["not_compared"]
