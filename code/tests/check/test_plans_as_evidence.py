@@ -492,3 +492,18 @@ class AFolderOfPlansWithoutCode(Planning):
         self.files({"dev.json": shown(), "prod.json": shown("prod", "other")})
         self.assertIn("name each file: minigraph review -plan=FILE FILE", unwrapped(self.refused("review", "-plan=.")))
         self.assertEqual(2, self.run_main("review", "-plan=dev.json", "prod.json").status)
+
+
+class APlanThatIsOlderThanTheLastEdit(Planning):
+
+    def test_still_shows_the_risk_of_what_it_drops(self):
+        for kind, part, key in (("snowflake_table", "column", "name"),):
+            gone = block(part, f'{key} = "b"')
+            self.checked(block(f"{kind}.a", block(part, f'{key} = "a"'), f"«{gone}¦»", '«¦comment = "later"»'))
+            resource = {"address": f"{kind}.a", "mode": "managed", "type": kind, "name": "a"}
+            change = {"actions": ["update"], "before": {part: [{key: "a"}, {key: "b"}]}, "after": {part: [{key: "a"}]}}
+            module = {"resources": [{**resource, "expressions": {part: [{key: {"constant_value": "a"}}]}}]}
+            self.files({"plans/a.json": {"format_version": "1.2", "resource_changes": [{**resource, "change": change}],
+                                         "configuration": {"root_module": module}}})
+            self.assertEqual("risk", self.again()["verdict"])
+            self.assertIn("The plan was made from a different", self.report())
