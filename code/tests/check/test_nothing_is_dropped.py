@@ -104,9 +104,14 @@ class UncommittedChangesThatAreLeftOutAreNamed(Telling):
         self.git("update-ref -d HEAD")
         return unwrapped(ran.err)
 
-    def test_an_edit_a_new_file_and_an_overriding_one_without_their_values(self):
-        for name, text in (("main.tf", RENAMED + "# hunter22"), ("new.tf", block("aws_s3_bucket.hunter22")),
-                           ("a.auto.tfvars", 'a = "hunter22"')):
+    def test_a_tfvars_file_of_the_job_without_the_advice_to_commit_it(self):
+        for name in ("a.auto.tfvars", "terraform.tfvars", "globex.tfvars"):
+            told = self.errors({name: 'a = "hunter22"'})
+            self.assertIn(f"-committed does not read the untracked {name}.", told)
+            self.assertNotRegex(told, r"hunter22|\bcommit\b")
+
+    def test_an_edit_and_a_new_file_without_their_values(self):
+        for name, text in (("main.tf", RENAMED + "# hunter22"), ("new.tf", block("aws_s3_bucket.hunter22"))):
             told = self.errors({name: text})
             self.assertIn(f"-committed leaves out the uncommitted changes of {name}.", told)
             self.assertNotIn("hunter22", told)

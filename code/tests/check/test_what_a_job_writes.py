@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import subprocess
 
 from check.test_plans_as_evidence import LOWER, VARIABLES, Planning, shown
@@ -147,6 +148,38 @@ class IgnoredTfvarsFilesStillNameEnvironments(InAJob):
     def test_such_a_file_does_not_hide_the_edit_of_a_committed_one(self):
         self.edit("var.owner", files={"app/terraform.tfvars": 'owner = "«a¦b»"'})
         self.assertNotIn("This change passes", self.job({"app/ci.tfvars": 'owner = "c"'}))
+
+
+class AnUntrackedTfvarsFileIsAnEnvironmentOnlyIfItShowsOne(InAJob):
+
+    def environments(self, written, *words, committed={}):
+        self.setUp()
+        more = block('variable "db_password"', 'default = ""')
+        self.edit('"«a¦b»-${var.owner}"', more, files=committed)
+        told = self.job({f"app/{name}": text for name, text in written.items()}, *words)
+        return " ".join(sorted({*re.findall(r'"environment": "([\w/]+)\.tfvars"', told)}))
+
+    def test_a_password_shows_none(self):
+        password = 'db_password = "x"'
+        for written in ({"secrets.tfvars": password}, {"secrets.tfvars": password, "backend.tfvars": 'bucket = "b"'},
+                        {"secrets.tfvars": password, "ci.tfvars": password}, {"prod/secrets.tfvars": password}):
+            self.assertEqual("", self.environments(written), written)
+        self.assertEqual("acme", self.environments({"secrets.tfvars": password},
+                                                   committed={"app/acme.tfvars": f'owner = "a"\n{password}'}))
+
+    def test_nor_does_a_lone_file_unless_it_is_named(self):
+        written = {"globex.tfvars": 'owner = "g"'}
+        self.assertEqual("", self.environments(written))
+        self.assertEqual("globex", self.environments(written, "-environment=globex"))
+
+    def test_a_stage_does(self):
+        self.assertEqual("staging", self.environments({"staging.tfvars": 'owner = "g"'}))
+        self.assertEqual("env/qa/terraform", self.environments({"env/qa/terraform.tfvars": 'owner = "g"'}))
+
+    def test_so_does_a_sibling_that_sets_the_same_variable(self):
+        self.assertEqual("acme globex", self.environments({"globex.tfvars": 'owner = "g"', "acme.tfvars": 'owner = "a"'}))
+        self.assertEqual("acme/a globex/a", self.environments({"globex/a.tfvars": 'owner = "g"'},
+                                                              committed={"app/acme/a.tfvars": 'owner = "a"'}))
 
 
 class AnUnfinishedMergeIsCheckedAsItWouldBeCommitted(Planning):
