@@ -77,6 +77,13 @@ class SettingsBelowTheRootAreNamed(Telling):
             self.assertRegex(self.told(*words.split()), "terraform/.minigraph.hcl is not read.*at the root of the repository",
                              words)
 
+    def test_so_is_a_file_without_the_dot(self):
+        for name in ("minigraph.hcl", "terraform/minigraph.hcl", "terraform/app/minigraph.hcl"):
+            self.commit({name: "skip = []"})
+            for words in ("order", "review -since=HEAD", "validate terraform/app"):
+                self.assertRegex(self.told(*words.split()), f"{name} is not read.*begin with a dot", words)
+            self.git(f"rm -q {name}")
+
     def test_in_the_comment_and_in_json(self):
         self.commit({".github/.minigraph.hcl": 'skip = ["terraform"]'})
         self.assertIn("`.github/.minigraph.hcl` is not read", self.comment())
