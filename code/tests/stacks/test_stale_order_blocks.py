@@ -153,6 +153,15 @@ class TheListsOfAChangeAreInOrder(Changing):
         self.files({f"{name}/more.tf": block("terraform_data.b") for name in ("net", "app")})
         self.assertEqual([["net"], ["cluster"], ["app"]], self.answer()["waves_with_dependents"])
 
+    def test_a_folder_is_in_no_wave_from_the_change_that_skips_it(self):
+        self.commit(repository("", "net cluster app old", cluster=reads("net"), app=reads("cluster")))
+        self.git("mv old archive")
+        self.files({"net/more.tf": block("terraform_data.b"), "templates/a/main.tf": block("terraform_data.b"),
+                    ".minigraph.hcl": 'skip = ["templates/*", "archive", "cluster"]'})
+        answer = self.answer()
+        self.assertEqual([[["net"]], [["net"], ["app"]]], [answer["waves"], answer["waves_with_dependents"]])
+        self.assertRegex(self.run_main("order", "-since=HEAD").err, "Skipped by .minigraph.hcl: .*cluster")
+
     def test_the_removed_ones_can_be_destroyed(self):
         self.commit(repository(order("b", "c"), "a b c kept other", b=reads("a")))
         self.git("rm -rq a b c .minigraph.hcl")
