@@ -310,6 +310,16 @@ class TheScriptThatAppliesTheWaves(Runner):
         self.assertIn("terraform_data", states["retired"])
         self.assertIn("retired is deleted", (self.hub.origin / "printed.txt").read_text())
 
+    def test_it_runs_nothing_with_another_argument_or_beside_a_unit(self):
+        plain = 'resource "terraform_data" "a" {}'
+        self.hub.push("main", {"all.sh": self.script(), "app/main.tf": plain, "app/prod.tfvars": "", "web/main.tf": plain})
+        for arguments in ("-var-file=prod.tfvars", "-environment=prod", "-destroy app", "-since="):
+            self.shell(f"bash all.sh {arguments}", 1)
+        self.hub.push("main", {"web/terragrunt.hcl": "inputs = {}"})
+        for arguments in ("", "-destroy", "-since=HEAD^"):
+            self.shell(f"bash all.sh {arguments}", 1)
+        self.assertEqual([], [*self.hub.origin.glob("*/terraform.tfstate")])
+
     def test_it_stops_at_a_failure_and_with_the_block_applies_and_destroys(self):
         stack = """resource "terraform_data" "a" {
               provisioner "local-exec" { command = "test -e ../NEEDS && touch made" }
