@@ -1,6 +1,6 @@
 """Which comments a use of the action changes. There are two rules.
 
-1. It replaces only the comment with its own workflow, job, matrix and inputs.
+1. It replaces only the comment with its own workflow, job, matrix, and name or else inputs.
 2. It marks our other comments of earlier commits as out of date, and keeps their reports.
 
 GitHub has no conditional edit, so a mark puts back the text that was read a moment before.

@@ -49,15 +49,15 @@ def marker_of(name: str) -> str:
 
 
 def inputs() -> list[str]:
-    """Return the inputs of this use. With the usual ones, the list is that of 1.22.0."""
+    """Return the name of this use, or else its inputs. The usual lists are those of 1.22.0."""
+    if given_name():
+        return [given_name()]
     plans = given("PLANS").replace(os.environ.get("RUNNER_TEMP", ""), "")
     arguments = SINCE_A_COMMIT.sub("", given("ARGUMENTS")).strip()
     found = [given("DIRECTORY") or ".", plans, arguments]
     for name, default in (("FAIL_ON", "risk"), ("GET", "false")):
         if given(name).lower() not in ("", default):
             found.append(f"{name}={given(name).lower()}")
-    if given_name():
-        found.append(f"COMMENT={given_name()}")
     return found
 
 

@@ -165,15 +165,19 @@ class TheComment(InJob):
         self.step(comment="a")
         self.assertEqual("⏳⏳🔴", self.signs())
 
-    def test_each_input_sets_a_use_apart_also_beside_a_name(self):
+    def test_each_input_sets_a_use_apart(self):
         self.push(LOSS, depth=2)
-        uses = [{}, {"fail_on": "fail"}, {"get": "true"}, {"arguments": "-since=HEAD^"},
-                {"comment": "a"}, {"comment": "a", "arguments": "-all"}]
+        uses = [{}, {"fail_on": "fail"}, {"get": "true"}, {"arguments": "-since=HEAD^"}, {"comment": "a"}]
         for inputs in uses:
             self.step(**inputs)
         self.assertEqual(len(uses), len(self.hub.comments))
 
-    def test_but_a_commit_in_since_does_not(self):
+    def test_a_name_stands_for_all_inputs(self):
+        for inputs in ({"arguments": "-var-file=missing.tfvars"}, {"fail_on": "fail"}, {"directory": "other"}, {}):
+            self.step(comment="a", **inputs)
+        self.assertEqual("🟢", self.signs())
+
+    def test_a_commit_in_since_sets_no_use_apart(self):
         for _ in range(2):
             base = self.hub.push("main", {})
             self.push(LOSS, depth=2)
