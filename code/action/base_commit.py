@@ -3,6 +3,7 @@
 1. GitHub's merge commit is compared with its first parent. That takes a fetch of one commit.
 2. A merge group is compared with its parent. That takes a fetch of one commit too.
 3. The head of a pull request is compared with the merge base, which takes the history of both.
+   If the job is merging the target in, it is compared with what that merge brings.
 4. Any other event is compared by the -since in the input "arguments".
 The older commits of submodules are never fetched.
 
@@ -139,7 +140,8 @@ class Checkout(NamedTuple):
         if not point:
             raise SetupError("This change shares no history with its base."
                              " Add `-since=REVISION` to `arguments`.")
-        return point
+        merged = self.commit("MERGE_HEAD") and self.git("merge-base", "MERGE_HEAD", *targets)
+        return merged if merged and self.contains(merged, point) else point
 
     def tip_of(self, branch: str) -> str:
         """Return the latest commit of a remote branch, or "" if it is out of reach."""
@@ -203,7 +205,8 @@ def base_of(event: dict[str, Any], checkout: Checkout) -> str:
     if request := event.get("pull_request"):
         head, base = request["head"].get("sha", here), request["base"]
         parents = checkout.parents()
-        if parents[1:] == [head]:  # GitHub's test merge, which may be on a later base
+        is_test_merge = parents[1:] == [head]  # GitHub's, which may be on a later base
+        if is_test_merge and not checkout.commit("MERGE_HEAD"):
             return checkout.fetched(parents[0])
         target = base.get("sha") or checkout.tip_of(base["ref"])
         if not target:

@@ -207,6 +207,17 @@ class AnUnfinishedMergeIsCheckedAsItWouldBeCommitted(Planning):
         self.merged(['bucket = "b"'], into="main")
         self.assertEqual([2, 2], [self.checked_merge(each).status for each in ("main...", "HEAD")])
 
+    def checked_from_branch_point(self):
+        point = subprocess.check_output(["git", "-C", self.directory, "merge-base", "main", "topic"], text=True)
+        return self.checked_merge(point.strip()).status
+
+    def test_the_id_of_the_branch_point_blames_only_the_branch_whichever_side_is_checked_out(self):
+        for bucket, into, status in (("a", "topic", 0), ("b", "topic", 2), ("b", "main", 2)):
+            self.setUp()
+            self.commit({"logs.tf": block("aws_s3_bucket.logs", 'bucket = "old"')})
+            self.merged([f'bucket = "{bucket}"', "force_destroy = true"], into)
+            self.assertEqual(status, self.checked_from_branch_point(), (bucket, into))
+
     def test_what_the_job_edits_after_the_merge_does_not_count(self):
         self.merged(['bucket = "b"'], into="main")
         self.files({"main.tf": ROOT_MODULE + block("aws_s3_bucket.a", 'bucket = "a"')})

@@ -85,6 +85,16 @@ class TheBase(InJob):
         self.hub.check_out("topic")
         self.assertEqual((3, "risk"), self.step())
 
+    def test_an_unfinished_merge_of_the_target_is_compared_with_what_it_brings(self):
+        for texts, ending in (({}, (0, "pass")), (LOSS, (2, "fail"))):
+            self.hub.push("topic", texts)
+            for branch in ("topic", "merge"):
+                self.push({}, branch=branch, depth=0)
+                self.hub.push("main", {"other/main.tf": bucket(f"{branch}-{ending[1]}")})
+                self.hub.git("-C", str(self.hub.clone), "fetch")
+                self.hub.git("-C", str(self.hub.clone), "merge", "--no-commit", "--no-ff", "origin/main")
+                self.assertEqual(ending, self.step(), self.log)
+
     def test_a_commit_that_the_job_has_added_does_not_hide_it(self):
         self.push(RISK)
         self.hub.git("-C", str(self.hub.clone), "commit", "--allow-empty", "-m", "Format")
