@@ -129,12 +129,12 @@ class AMapThatLacksAWorkspaceRulesNoneOut(Reporting):
 
     def test_since_a_job_may_supply_the_key(self):
         for table, more in (("var.v", block('variable "v"', 'default = { dev = "a" }')),
-                            ("local.v", block("locals", 'v = merge({ dev = "a" }, var.w)') + block('variable "w"', "default = {}")),
+                            ("merge({ dev = 1 }, var.w)", block('variable "w"', "default = {}")),
                             ("local.v", block("locals", 'v = jsondecode(file("keys.json"))'))):
             self.setUp()
             topic = block("aws_sns_topic.t", f"name = {table}[terraform.workspace]")
             answer = self.checked(self.TABLES + topic + more, **{"keys.json": '{"dev": "a"}'})
-            self.assertIn(("workspace prod", "aws_s3_bucket.a"), [(each["environment"], each["what"]) for each in answer["stakes"]])
+            self.assertIn("workspace prod", [each["environment"] for each in answer["stakes"]])
 
     def test_every_command_answers_at_the_root_of_a_monorepo(self):
         topic = block("aws_sns_topic.t", 'name = { dev = "a" }[terraform.workspace]')

@@ -497,7 +497,8 @@ class AFolderOfPlansWithoutCode(Planning):
 class APlanThatIsOlderThanTheLastEdit(Planning):
 
     def test_still_shows_the_risk_of_what_it_drops(self):
-        for kind, part, key in (("snowflake_table", "column", "name"),):
+        for kind, part, key in (("snowflake_table", "column", "name"), ("vsphere_virtual_machine", "disk", "label")):
+            self.setUp()
             gone = block(part, f'{key} = "b"')
             self.checked(block(f"{kind}.a", block(part, f'{key} = "a"'), f"«{gone}¦»", '«¦comment = "later"»'))
             resource = {"address": f"{kind}.a", "mode": "managed", "type": kind, "name": "a"}

@@ -152,10 +152,10 @@ class IgnoredTfvarsFilesStillNameEnvironments(InAJob):
 
 class AnUntrackedTfvarsFileIsAnEnvironmentOnlyIfItShowsOne(InAJob):
 
-    def environments(self, written, *words, committed={}):
+    def environments(self, written, *words, committed=()):
         self.setUp()
         more = block('variable "db_password"', 'default = ""')
-        self.edit('"«a¦b»-${var.owner}"', more, files=committed)
+        self.edit('"«a¦b»-${var.owner}"', more, files=dict(committed))
         told = self.job({f"app/{name}": text for name, text in written.items()}, *words)
         return " ".join(sorted({*re.findall(r'"environment": "([\w/]+)\.tfvars"', told)}))
 
