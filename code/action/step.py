@@ -42,6 +42,8 @@ class Outcome(NamedTuple):
 
 NO_CHANGE = ("This event is about no pull request, so nothing is checked."
              " To check it, add `-since=REVISION` to `arguments`.")
+CRASHED = ("The check has crashed, and gave no verdict. This is a bug in minigraph."
+           " The job's log and summary have the lines to report.")
 SKIPPED = Outcome(0, "skipped", f"### minigraph is skipped\n\n{NO_CHANGE}\n")
 
 
@@ -100,7 +102,9 @@ def review(words: list[str]) -> Outcome:
     verdict = next((word for sign, word in VERDICTS.items() if done.stdout.startswith(sign)), "")
     if verdict and done.returncode in (0, 2, 3):
         return Outcome(done.returncode, verdict, done.stdout)
-    failed = failure("See the job's log or summary for the error.", done.stderr)
+    has_crashed = "Traceback (most recent call last)" in done.stderr
+    failed = failure(CRASHED if has_crashed else "See the job's log or summary for the error.",
+                     done.stderr)
     return failed._replace(report=done.stdout) if verdict == "fail" else failed
 
 

@@ -51,7 +51,7 @@ class InJob(unittest.TestCase):
         done = subprocess.run([sys.executable, "-X", "utf8", self.scratch / "action/step.py"],
                               cwd=self.hub.clone, env=variables, capture_output=True)
         self.log = done.stdout.decode()
-        self.assertNotIn("Traceback", self.log)
+        self.assertNotIn("step.py", self.log)  # as a traceback of its own would
         self.summary = (self.scratch / "STEP_SUMMARY").read_text("utf-8")
         outputs = dict(re.findall(r"(\w+)=(.*)", (self.scratch / "OUTPUT").read_text()))
         self.assertIn(Path(outputs["report"]).read_text("utf-8"), self.summary)
@@ -272,6 +272,7 @@ class TheComment(InJob):
         self.push({"main.tf": "resource {"})
         self.assert_error("main.tf")
         for code, words in ((f"print({GREEN.splitlines()[1]!a}); exit(137)", "has failed"),
+                            ("1 / 0", "The check has crashed, and gave no verdict"),
                             ("os.kill(os.getppid(), 15); time.sleep(9)", "cancelled")):
             (self.scratch / "main.py").write_text(f"import os, time; time.sleep(0.1); {code}")
             self.assert_error(words)
