@@ -43,8 +43,9 @@ class WithClone(unittest.TestCase):
         path.chmod(0o600)
         path.unlink()
 
-    def stand_in(self, name, body):
-        (self.folder / name).write_text(f"def command():\n    {body}\n", encoding="utf-8")
+    def stand_in(self, name, body, for_command="review"):
+        text = f"import sys\ndef command():\n    if sys.argv[1] == {for_command!r}: {body}\n"
+        (self.folder / name).write_text(text, encoding="utf-8")
         return self.folder / name
 
     def check(self, present, *options, clone=None):
@@ -60,9 +61,10 @@ class AReplay(WithClone):
 
     def test_the_real_program_keeps_the_laws_and_its_other_verdict_is_no_failure(self):
         result = self.check(CODE / "main.py", "--comments", str(self.folder / "comments"))
-        self.assertEqual((0, ["verdict", "headline"]), result)
-        self.assertIn(": pass -> fail", self.remarks[0])
-        self.assertEqual("commits: 1, skipped: 0, other verdicts: 1, other headlines: 1, slow: 0, broken laws: 0",
+        self.assertEqual((0, [*["output"] * 5, "verdict", "headline"]), result)
+        self.assertIn(": pass -> fail", self.remarks[-2])
+        self.assertEqual("commits: 1, skipped: 0, other verdicts: 1, other headlines: 1, other outputs: 5,"
+                         " slow: 0, broken laws: 0",
                          self.counts)
         earlier, present = (path.read_text(encoding="utf-8") for path in sorted(self.folder.glob("comments/*")))
         self.assertEqual(("### fine\n", [("main.tf", 6)]), (earlier, tool.places_of_edits(present)))
@@ -113,6 +115,12 @@ class TheLaws(WithClone):
     def test_a_traceback_breaks_one(self):
         self.assertEqual((1, ["verdict", "headline", "traceback"]), self.check("1 / 0"))
         self.assertIn("ZeroDivisionError", self.remarks[-1])
+
+    def test_so_does_that_of_another_read_only_command(self):
+        for name in ("order", "graph", "validate", "diff"):
+            code, kinds = self.check(self.stand_in("present.py", "1 / 0", name))
+            self.assertEqual((1, "traceback"), (code, kinds[0]))
+            self.assertRegex(self.remarks[0], f": {name}.*ZeroDivisionError")
 
     def test_a_place_that_is_not_edited_breaks_one(self):
         self.assertEqual((1, ["verdict", "headline", "place"]), self.check(blames("main.tf:1")))

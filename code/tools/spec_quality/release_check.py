@@ -4,10 +4,11 @@
     python3 code/tools/spec_quality/release_check.py EARLIER CLONE... [--commits N] [--comments FOLDER]
 
 It takes the last first-parent commits of each clone that edit Terraform files. The clone is only read.
-A line is printed for each "verdict" and "headline" that differs, for each commit that is "slow" or
-"skipped", and for each law that this main.py breaks:
+At the root of the newest, it also runs order, graph, validate and diff. A line is printed for each
+"verdict", "headline" and other "output" that differs, for each commit that is "slow" or "skipped", and
+for each law that this main.py breaks:
 
-    traceback  The check does not crash.
+    traceback  No command crashes.
     place      Each place that the comment gives for an edit is edited in git's diff.
     unused     A local value that is added and never used is not blamed.
     naming     The report names or counts all that is at risk. This is law 1 of report_laws.py.
@@ -26,6 +27,7 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from itertools import zip_longest
 from pathlib import Path
 from typing import NamedTuple
 
@@ -39,6 +41,7 @@ SLOW_SECONDS = 10  # of processor time
 MOST_SECONDS = 120  # by the clock
 TERRAFORM_ENDINGS = (".tf", ".tf.json", ".tofu", ".tfvars", ".tfvars.json", "terragrunt.hcl")
 REVIEW = ("review", "-since=HEAD", "-fail-on=risk", "-format=markdown")
+OTHER_COMMANDS = ("order", "order -since=HEAD", "graph", "validate", "diff HEAD")
 UNUSED = "release_check_unused"
 IMPORT = "import sys; sys.path.insert(0, sys.argv.pop(1)); import main"
 
@@ -128,11 +131,11 @@ def installed(source: bytes, folder: Path) -> Path:
     return folder
 
 
-def review(program: Path, top: Path) -> Review:
-    """Run the pull request check on the changes in a work tree."""
+def review(program: Path, top: Path, words: Iterable[str] = REVIEW) -> Review:
+    """Run the pull request check, or another command, on the changes in a work tree."""
     before = os.times()
     try:
-        done = run_python(f"{IMPORT}; main.command()", program, top, *REVIEW)
+        done = run_python(f"{IMPORT}; main.command()", program, top, *words)
     except subprocess.TimeoutExpired:
         return Review(UNFINISHED, "", "", MOST_SECONDS)
     after = os.times()
@@ -291,6 +294,22 @@ def differences(earlier: Review, present: Review) -> Iterator[Remark]:
         yield Remark("headline", f"{earlier.headline} -> {present.headline}")
 
 
+def other_commands(programs: Programs, top: Path) -> Iterator[Remark]:
+    """Yield each other read-only command that crashes, or that answers otherwise than it did."""
+    for line in OTHER_COMMANDS:
+        earlier, present = (review(program, top, line.split()) for program in programs)
+        if present.crash:
+            yield Remark("traceback", f"{line}: {present.crash}")
+        elif present.verdict == UNFINISHED:
+            yield Remark("slow", f"{line}: stopped after {MOST_SECONDS} s")
+        elif earlier.verdict != present.verdict:
+            yield Remark("output", f"{line}: {earlier.verdict} -> {present.verdict}")
+        elif earlier.comment != present.comment:
+            pairs = zip_longest(earlier.comment.splitlines(), present.comment.splitlines(), fillvalue="")
+            then, now = next((pair for pair in pairs if pair[0] != pair[1]), ("", ""))
+            yield Remark("output", f"{line}: {then.strip()} -> {now.strip()}")
+
+
 def laws_tried(program: Path, top: Path, answer: Review) -> Iterator[Remark]:
     """Yield what is wrong with an answer. This edits the work tree."""
     if answer.crash:
@@ -333,6 +352,8 @@ def replay(clone: Path, programs: Programs, count: int, comments: Path | None) -
                 tell(commit, [Remark("skipped", str(error))])
                 continue
             earlier, present = review(programs.earlier, top), review(programs.present, top)
+            if not counts["commits"]:
+                tell(commit, other_commands(programs, top))
             counts["commits"] += 1
             if comments:
                 name = "-".join([*clone.resolve().parts[-2:], commit[:10]]).lstrip("/.-")
@@ -377,7 +398,8 @@ def command(words: list[str], present: Path = CODE / "main.py") -> int:
             counts += replay(clone, programs, options.commits, options.comments)
     broken = sum(counts[law] for law in LAWS)
     print(f"commits: {counts['commits']}, skipped: {counts['skipped']}, other verdicts: {counts['verdict']},",
-          f"other headlines: {counts['headline']}, slow: {counts['slow']}, broken laws: {broken}")
+          f"other headlines: {counts['headline']}, other outputs: {counts['output']},",
+          f"slow: {counts['slow']}, broken laws: {broken}")
     if not counts["commits"]:
         return 2
     return 1 if broken else 0
