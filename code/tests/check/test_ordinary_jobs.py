@@ -1,6 +1,6 @@
 """In each set-up that teams really have, a loss is blocked and an honest change passes.
 
-A new feature of the check gets a row in CHANGES, and a new kind of job gets a class.
+A job that must leave every verdict as it is belongs in tools/crossing/law_of_jobs.py. Any other gets a class here.
 """
 from __future__ import annotations
 
@@ -46,9 +46,6 @@ class Job:
     def files_of_job(self):
         return {}
 
-    def commit_change(self, files):
-        self.commit(files)
-
     def options(self):
         return ["-since=HEAD^", "-committed"]
 
@@ -63,21 +60,12 @@ class Job:
         for name, (code, _) in CHANGES.items():
             self.commit({".gitignore": self.ignored, "README.md": name, **self.committed_files(),
                          file: ROOT_MODULE + VARIABLES + side(code, 1)})
-            self.commit_change({file: ROOT_MODULE + VARIABLES + side(code, 2)})
+            self.commit({file: ROOT_MODULE + VARIABLES + side(code, 2)})
             self.files(self.files_of_job())
             found[name] = self.is_blocked()
             self.git("reset -q --hard")
             self.git("clean -qfdx")
         self.assertEqual({name: is_loss for name, (_, is_loss) in CHANGES.items()}, found)
-
-
-class WithCommittedTfvarsFilesAndNoPlan(Job, Committed):
-    pass
-
-
-class WithStacksInAFolder(Job, Committed):
-
-    stack = "terraform/app"
 
 
 class WhenTheJobFetchesItsTfvarsFiles(Job, Committed):
@@ -107,18 +95,6 @@ class WhenAReusableWorkflowIsCalledForEachEnvironment(Job, Committed):
 
     def is_blocked(self):
         return any([Job.is_blocked(self, f"-environment={stage}") for stage in STAGES])
-
-
-class WhenTheJobHasMergedWithoutACommit(Job, Committed):
-
-    def commit_change(self, files):
-        self.git("checkout -qB topic")
-        self.commit(files)
-        self.git("checkout -q --detach HEAD^")
-        self.git("merge -q --no-ff --no-commit topic")
-
-    def options(self):
-        return ["-since=HEAD", "-committed"]
 
 
 class WithThePlanOfDevAlone(Job, Committed):

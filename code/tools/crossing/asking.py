@@ -1,0 +1,86 @@
+"""What the laws share: a baseline in another place, and a command that may crash."""
+from __future__ import annotations
+
+import contextlib
+import io
+import re
+import sys
+import traceback
+from pathlib import Path
+from typing import NamedTuple
+from unittest import mock
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "spec_quality"))
+from baselines import EDIT, Case, main  # noqa: E402
+
+CHECK = ("review", "-since=HEAD", "-fail-on=risk")
+
+
+class Crash(Exception):
+    """A traceback, told by its error, the last functions of main.py and the command."""
+
+
+class Answer(NamedTuple):
+    """What a command has said. Only a check has the records behind its report."""
+
+    status: int
+    text: str
+    records: main.ReviewAnswer | None
+
+    @property
+    def is_blocked(self) -> bool:
+        return self.status != 0
+
+    @property
+    def fingerprints(self) -> list[str]:
+        return sorted(set(re.findall(r"stakes=\S+", self.text)))
+
+    @property
+    def stacks(self) -> list[main.ComparedStack]:
+        return list(self.records.stacks.values()) if self.records else []
+
+
+def ask(*words: str) -> Answer:
+    """Run a command in the current directory, or raise Crash."""
+    found = []
+    review_changes = main.review_changes
+
+    def observed(context: main.Setting) -> main.ReviewAnswer:
+        found.append(review_changes(context))
+        return found[-1]
+
+    text = io.StringIO()
+    try:
+        with mock.patch.object(main, "review_changes", observed):
+            with contextlib.redirect_stdout(text), contextlib.redirect_stderr(io.StringIO()):
+                status = main.main(words)
+    except Exception as error:
+        frames = [each.name for each in traceback.extract_tb(error.__traceback__) if each.filename == main.__file__]
+        raise Crash(f"{type(error).__name__} in {' < '.join(frames[:-4:-1])}: {' '.join(words)}") from None
+    return Answer(status, text.getvalue(), found[0] if found else None)
+
+
+def sides_of(text: str) -> tuple[str, str]:
+    """Return the old and the new text of a file."""
+    return EDIT.sub(r"\1", text), EDIT.sub(r"\2", text)
+
+
+def is_movable(case: Case) -> bool:
+    """Return whether nothing in a case is bound to the root of its repository."""
+    has_root_file = any(name.startswith(".") and not name.startswith(".terraform") for name in case.files)
+    asks_for_root = any(re.search(r"repo_root|git rev-parse", text) for text in case.files.values())
+    return not (case.options or has_root_file or asks_for_root)
+
+
+def below(folder: str, case: Case) -> dict[str, str]:
+    """Return the files of a case in a folder."""
+    return {f"{folder}/{name}": text for name, text in case.files.items()}
+
+
+def plain_stacks(case: Case, answer: Answer) -> list[str]:
+    """Return the folders of the touched root modules that are no units, and have code in both revisions."""
+    def has_code(folder: str) -> bool:
+        return any(name.endswith(".tf") and Path(name).parent == Path(folder) and all(map(str.strip, sides_of(text)))
+                   for name, text in case.files.items())
+
+    return [each.name for each in answer.stacks if has_code(each.name) and not each.snapshot.unit_in(each.pair.stack)]

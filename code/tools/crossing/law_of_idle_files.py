@@ -1,0 +1,32 @@
+"""A committed tfvars file that sets only an unrelated variable never turns a stop into a pass."""
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from random import Random
+
+from asking import CHECK, ask, plain_stacks
+
+from baselines import Case, main, repository_of
+
+VARIABLE = 'variable "zz_owner" {\n  type    = string\n  default = "ops"\n}\n'
+OTHER_NAMES = ("terraform.tfvars", "owner.auto.tfvars", "owner.tfvars", "vars/shared.tfvars")
+
+
+def broken(case: Case, draw: Random) -> Iterator[str]:
+    """Give each stack such a file in both revisions, under two names in turn.
+
+    Without a backend, the file is a sign that the folder is no reusable module, which rightly ends some doubts.
+    """
+    if case.expected["verdict"] == ["pass"]:
+        return
+    with repository_of(case):
+        answer = ask(*CHECK, *case.options)
+        with_backend = {each.name for each in answer.stacks if main.backend_block(each.old)}
+        stacks = sorted(with_backend.intersection(plain_stacks(case, answer)))
+    for name in ("common.tfvars", draw.choice(OTHER_NAMES)) if stacks else ():
+        more = {Path(stack, file).as_posix(): text for stack in stacks
+                for file, text in (("zz_owner.tf", VARIABLE), (name, 'zz_owner = "shop"\n'))}
+        with repository_of(case._replace(files=more | case.files)):
+            if not ask(*CHECK, *case.options).is_blocked:
+                yield f"it passes beside {name}"
