@@ -46,6 +46,41 @@ class WhatWasShown(Engine):
         self.stops("input is not what the plan showed")
 
 
+class NoStaleValueIsApplied(Engine):
+
+    WAIT = "depends_on = [local_file.a]"
+
+    def stale(self, text, **modules):
+        """Apply with an old a.txt, which the same apply writes anew. What has finished stays in the state."""
+        self.setUp()
+        self.files({"a.txt": "old"})
+        self.root(file("a", '"new"') + text, **modules)
+        self.assertRegex(" ".join(self.refused("apply").split()), "is not what the plan showed.*content attribute")
+        self.assertEqual(["local_file.a"], [*self.objects()])
+
+    def test_whichever_function_has_read_the_file(self):
+        for call_ in ('file("a.txt")', 'filemd5("${path.module}/a.txt")', 'templatefile("a.txt", {})',
+                      '[for name in fileset(".", "*.txt") : filebase64(name)]'):
+            self.stale(thing("b", f"input = {call_}", self.WAIT))
+
+    def test_nor_that_a_file_was_not_there(self):
+        for call_ in ('fileexists("a.txt")', 'try(file("a.txt"), "none")', 'fileset(".", "*.txt")'):
+            self.setUp()
+            self.root(file("a", '"new"') + thing("b", f"input = {call_}", self.WAIT))
+            self.assertIn("input is not what the plan showed", self.refused("apply"))
+
+    def test_nor_through_a_module_or_for_each(self):
+        passing = block('variable "v"') + block("locals", "v = var.v") + thing("b", "input = local.v")
+        self.stale(call("m", 'v = file("a.txt")', "count = 1", self.WAIT), m=passing)
+        self.stale(call("m", self.WAIT), m=block("locals", 'v = file("a.txt")') + thing("b", "input = local.v"))
+        self.stale(thing("b", 'for_each = { k = file("a.txt") }', "input = each.value", self.WAIT))
+
+    def test_a_value_that_is_read_before_the_write_or_stays_the_same_is_applied(self):
+        self.files({"a.txt": "old", "other.txt": "other"})
+        self.applied(file("a", '"new"') + block("locals", 'early = file("a.txt")')
+                     + thing("b", 'input = [local.early, file("other.txt"), file("a.txt") != ""]', self.WAIT))
+
+
 class TheFileHoldsTheChanges(Engine):
 
     def setUp(self):
