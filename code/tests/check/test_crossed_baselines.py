@@ -9,6 +9,8 @@ from unittest import mock
 from support import CODE, main
 
 sys.path.append(str(CODE / "tools" / "crossing"))
+import asking  # noqa: E402
+import baselines  # noqa: E402
 import cross  # noqa: E402
 
 SAMPLE = Random(1).sample(cross.case_paths(), 8)
@@ -48,3 +50,18 @@ class EachLawCanFail(unittest.TestCase):
             real, statuses = main.main, iter([2] * (law != "neighbours"))
             with mock.patch.object(main, "main", lambda words, real=real, left=statuses: min(real(words), next(left, 0))):
                 self.assertTrue(cross.faults_of(law, LOSS, 1), law)
+
+
+class WhatTheLawsHaveFound(unittest.TestCase):
+
+    def status(self, name, *words):
+        case = cross.parse_case((cross.FOLDER / f"{name}.txt").read_text(encoding="utf-8"))
+        with baselines.repository_of(case):
+            return asking.ask(*words).status
+
+    def test_an_edit_of_a_pipeline_that_touches_no_stack_has_a_page(self):
+        self.assertEqual(0, self.status("pipelines/edited-input-in-capitals-is-a-risk", "graph", "-since=HEAD", "-format=html"))
+
+    def test_a_unit_that_includes_another_can_be_asked_about_in_its_folder(self):
+        self.assertEqual(0, self.status("terragrunt/unit-that-a-new-unit-includes-is-not-removed",
+                                        "-chdir=net/dns", "diff", "-replace=aws_route53_zone.a"))
