@@ -14,6 +14,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "spec_quality"))
 from baselines import EDIT, Case, main  # noqa: E402
 
 CHECK = ("review", "-since=HEAD", "-fail-on=risk")
+BOUND_TO_ROOT = re.compile(r"repo_root|git rev-parse|project_root|working_directory|(?m:^cd \w)")
 
 
 class Crash(Exception):
@@ -66,10 +67,16 @@ def sides_of(text: str) -> tuple[str, str]:
 
 
 def is_movable(case: Case) -> bool:
-    """Return whether nothing in a case is bound to the root of its repository."""
+    """Return whether a case means the same in another folder. It does not if:
+
+    1. It has options, or files that count only at the root of a repository.
+    2. It names a path from that root, or one that leads out of the repository.
+    3. It has a fingerprint, which holds the path of its stack.
+    """
     has_root_file = any(name.startswith(".") and not name.startswith(".terraform") for name in case.files)
-    asks_for_root = any(re.search(r"repo_root|git rev-parse", text) for text in case.files.values())
-    return not (case.options or has_root_file or asks_for_root)
+    leaves = any("../" * (name.count("/") + 1) in text for name, text in case.files.items())
+    is_bound = any(BOUND_TO_ROOT.search(text) or "stakes=" in text for text in case.files.values())
+    return not (case.options or has_root_file or leaves or is_bound)
 
 
 def below(folder: str, case: Case) -> dict[str, str]:

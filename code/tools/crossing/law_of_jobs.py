@@ -7,7 +7,7 @@ from random import Random
 
 from asking import CHECK, Answer, ask, below, is_movable, plain_stacks
 
-from baselines import Case, git, repository_of
+from baselines import Case, git, main, repository_of
 
 PASSWORD = 'variable "zz_password" {\n  type    = string\n  default = ""\n}\n'
 COMMITTED = ("review", "-committed", "-fail-on=risk")
@@ -46,10 +46,18 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
     with repository_of(case):
         at_root = ask(*CHECK, *case.options)
         stack = "".join(plain_stacks(case, at_root)[:1])
-    # A fingerprint holds the path of its stack, so only the verdict is the same in another folder.
+        if main.git_names(".", "", "ls-files", "-oi", "--exclude-standard", "*.tfvars"):
+            return  # the work tree has values that no job has
     if is_movable(case):
         with repository_of(case._replace(files=below("terraform", case))):
-            yield from differences("below terraform/", at_root._replace(text=""), ask(*CHECK)._replace(text=""))
+            from_root = ask(*CHECK)
+            # A fingerprint holds the path of its stack, so those of the moved case are other ones.
+            yield from differences("below terraform/", at_root._replace(text=""), from_root._replace(text=""))
+            from_folder = ask("-chdir=terraform", *CHECK)
+            # That of a risk which belongs to no stack holds the folder of the check, as limits.md says.
+            if from_root.records and any(each.stack == "." for each in from_root.records.not_compared):
+                from_folder = from_folder._replace(text=from_root.text)
+            yield from differences("when it is run in terraform/", from_root, from_folder)
     more = {Path(stack, "zz_password.tf").as_posix(): PASSWORD} if stack else {}
     with repository_of(case._replace(files=case.files | more)):
         yield from in_jobs(case, stack, draw)

@@ -11,6 +11,7 @@ from asking import CHECK, ask, below, is_movable
 from baselines import FOLDER, Case, case_paths, parse_case, repository_of
 
 USUAL_PROVIDERS = {"aws", "terraform"}  # nearly every pair has one of these in common
+NAMES = re.compile(r'\b(?:key|prefix)\s*=\s*"?([^\s"]+)|(?:TF_VAR_|-var\W+)(\w+)')
 
 
 def providers_of(case: Case) -> set[str]:
@@ -34,12 +35,14 @@ def drawn_neighbours(case: Case, draw: Random) -> list[str]:
     return [draw.choice(every), draw.choice(akin[0] or akin[1] or every)]
 
 
-def are_related(case: Case, other: Case) -> bool:
-    """Return whether one change may really bear on the other, since both name the same state."""
-    def states(each: Case) -> set[str]:
-        return {name for text in each.files.values() for name in re.findall(r'\b(?:key|prefix)\s*=\s*"?([^\s"]+)', text)}
+def shared_names(case: Case) -> set[str]:
+    """Return the names by which a change reaches beyond its folder: states, and variables of a pipeline."""
+    return {state or variable for text in case.files.values() for state, variable in NAMES.findall(text)}
 
-    return bool(states(case) & states(other))
+
+def is_library(case: Case) -> bool:
+    """Return whether a case has only modules. A new one is then checked because no root module is there."""
+    return all(name.startswith("modules/") for name in case.files)
 
 
 def broken(case: Case, draw: Random) -> Iterator[str]:
@@ -48,10 +51,10 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
         with repository_of(case._replace(files=below("mm", case) | others)):
             return ask(*CHECK).is_blocked
 
-    if case.expected["verdict"] == ["pass"] or not is_movable(case):
+    if case.expected["verdict"] == ["pass"] or not is_movable(case) or is_library(case):
         return
     any_one, akin = drawn_neighbours(case, draw)
     for name, folder in ((any_one, draw.choice(["aa", "zz"])), (akin, "aa"), (akin, "zz")):
         other, _ = passing_cases()[name]
-        if not (are_related(case, other) or is_blocked(below(folder, other))):
+        if shared_names(case).isdisjoint(shared_names(other)) and not is_blocked(below(folder, other)):
             yield f"it passes beside {name} in {folder}"

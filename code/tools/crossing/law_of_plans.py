@@ -26,7 +26,7 @@ def known(values: main.Document) -> main.Document:
 
 def entry_of(change: main.Planned, is_made: bool) -> main.Document:
     """Return a change as a plan lists it, or else its old object as one that stays."""
-    before, after = map(known, change.unknown_sides or (change.before, change.after))
+    before, after = ({"id": "old", **known(each)} for each in change.unknown_sides or (change.before, change.after))
     address = change.address if is_made else change.previous or change.address
     actions = ACTIONS[change.action] if is_made else ["no-op"]
     form = {"actions": actions, "before": None if actions == ["create"] else before,
@@ -34,22 +34,42 @@ def entry_of(change: main.Planned, is_made: bool) -> main.Document:
     return {**main.object_head(main.address_text(address), ""), "change": form}
 
 
-def outline_of(config: main.Config) -> main.Document:
-    """Return the root module as the configuration of a plan has it."""
-    resources = [{**main.object_head(each.address, ""), **main.arguments_form(config, each)}
-                 for each in config.of_kind("resource")]
-    return {"root_module": {"resources": resources, "variables": {each.name: {} for each in config.of_kind("variable")}}}
+def outline_of(config: main.Config | None, more: main.Document) -> main.Document:
+    """Return a module as the configuration of a plan has it, with ``more`` arguments in each resource."""
+    def resource(block: main.Block) -> main.Document:
+        form = main.arguments_form(config, block)
+        return {**main.object_head(block.address, ""), **form, "expressions": form["expressions"] | more}
+
+    def call(block: main.Block) -> main.Document:
+        return {"source": block.body.get("source"), **main.arguments_form(config, block),
+                "module": outline_of(config.modules.get(block.address), more)}
+
+    if not config:
+        return {}
+    return {"resources": [*map(resource, config.of_kind("resource", "data"))],
+            "module_calls": {each.name: call(each) for each in config.of_kind("module")},
+            "variables": {each.name: main.variable_form(each) for each in config.of_kind("variable")},
+            "outputs": {each.name: {"expression": main.expression_form(config, each, "value")}
+                        for each in config.of_kind("output") if "value" in each.body}}
 
 
-def plan_of(outcome: main.Outcome, is_made: bool, is_of_old_code: bool) -> main.Document:
-    """Return a plan for one run, which shows its forecast if that ``is_made``, and else no change."""
-    side = outcome.forecast.old if is_of_old_code else outcome.forecast.new
-    changes = [each for each in outcome.changes if each.action in ACTIONS and each.kind != "module"
-               and (is_made or each.action is not main.Action.CREATE)]
+def plan_of(side: main.ModuleInstance, changes: list[main.Document], **more: main.Document) -> main.Document:
+    """Return a plan with the code and the variables of one revision."""
     values = known(main.variable_values(side.config, side.inputs))
-    return {"format_version": "1.2", "resource_changes": [entry_of(each, is_made) for each in changes],
+    return {"format_version": "1.2", "resource_changes": changes,
             "variables": {name: {"value": value} for name, value in values.items()},
-            **({"configuration": outline_of(side.config)} if is_of_old_code else {})}
+            "configuration": {"root_module": outline_of(side.config, more)}}
+
+
+def plans_for(outcome: main.Outcome) -> dict[str, main.Document]:
+    """Return the plans for one run that must not end any loss."""
+    old, new = outcome.forecast.old, outcome.forecast.new
+    changes = [each for each in outcome.changes if each.action in ACTIONS and each.kind != "module"]
+    made = [entry_of(each, True) for each in changes]
+    staying = [entry_of(each, False) for each in changes if each.action is not main.Action.CREATE]
+    return {"the plan that shows it": plan_of(new, made),
+            "a plan from before the last edit": plan_of(new, made, removed_since={"constant_value": 1}),
+            "a plan of the old revision": plan_of(old, staying)}
 
 
 def check_with(plan: main.Document, stack: main.ComparedStack, outcome: main.Outcome) -> Answer:
@@ -63,7 +83,7 @@ def check_with(plan: main.Document, stack: main.ComparedStack, outcome: main.Out
 
 
 def broken(case: Case, draw: Random) -> Iterator[str]:
-    """Draw a run that changes something, and check the change with three plans for it."""
+    """Draw a run, and check the change with each of four plans for it."""
     if case.options or case.expected["verdict"] == ["pass"]:
         return
     with repository_of(case):
@@ -76,12 +96,10 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
             return
         stack, outcome = draw.choice(runs)
         own = stack.name, outcome.run.environment.name
-        trials = (("the plan that shows it", True, False, lost),
-                  ("a plan from before the last edit", True, True, lost),
-                  ("a plan of the old revision", False, True, lost))
-        for what, is_made, is_of_old_code, kept in trials:
-            if not check_with(plan_of(outcome, is_made, is_of_old_code), stack, outcome).is_blocked and kept:
-                yield f"the loss passes with {what}, for {own}"
-        idle = {**plan_of(outcome, False, False), "resource_changes": []}
-        if not check_with(idle, stack, outcome).is_blocked and lost - {own}:
-            yield f"a loss elsewhere passes with an empty plan for {own}"
+        for what, plan in plans_for(outcome).items():
+            # A plan of the old revision may be taken for this one, as limits.md says, but only in its own run.
+            kept = lost - {own} if "old revision" in what else lost
+            if not check_with(plan, stack, outcome).is_blocked and kept:
+                yield f"a loss passes with {what}, for {own}"
+        if not check_with(plan_of(outcome.forecast.new, []), stack, outcome).is_blocked and lost - {own}:
+            yield f"a loss elsewhere passes with a plan without changes, for {own}"
