@@ -1,6 +1,7 @@
 """On a stack of the four types, validate fails where OpenTofu does, and nothing runs. See `words.py` for the notation."""
 from __future__ import annotations
 
+from engine import Engine
 from support import unwrapped
 from tables import rows
 from words import Words, with_real_tool
@@ -451,3 +452,23 @@ class OpenTofuAgrees(Words):
         for stack, in rows(VALID):
             with self.subTest(stack):
                 self.assertTrue(self.is_valid_for_tofu(stack))
+
+
+class ASlipOfALearnerIsShownWhereItIs(Engine):
+
+    def test_a_misspelled_type_and_not_the_reference_to_it(self):
+        for wrong, right in (("time_slep", "time_sleep"), ("randompet", "random_pet"), ("aws_s3_buket", "aws_s3_bucket")):
+            self.root(f'output "o" {{ value = {right}.a.id }}\nresource "{wrong}" "a" {{}}\n')
+            told = " ".join(self.refused("validate").split())
+            self.assertIn(f'The type "{wrong}" at main.tf:2 looks misspelled. Change it to "{right}".', told)
+
+    def test_plan_suggests_the_type_and_no_other_tool(self):
+        self.root('resource "local_fiel" "a" {}')
+        told = " ".join(self.refused("plan").split())
+        self.assertIn('Did you mean "local_file"?', told)
+        self.assertNotIn("plan.out", told)
+
+    def test_the_line_of_json_that_lacks_its_comma(self):
+        for lines in ('"a": "x"\n"b": 1', '"a": {}\n\n"b": 1', '"a": [1\n2]'):
+            self.files({"main.tf.json": f'{{"locals": {{\n{lines}\n}}}}'})
+            self.assertRegex(self.refused("validate"), r'(?s) 2: "a".*Line 2 lacks a comma')
