@@ -386,12 +386,26 @@ class PartlyKnownArguments(Values):
         self.check(r"""
             [upper(local.u) == null, coalesce(local.u, "a") == null]  ->  [false,false]""")
 
+    def test_what_the_known_part_decides_is_known(self):
+        self.check("""
+            [anytrue([local.u == "a", true]), alltrue([false, local.u == "a"])]  ->  [true,false]
+            [startswith("a-${local.u}", "a"), startswith("a-${local.u}", "b")]  ->  [true,false]
+            [length("a-${local.u}") > 0, 2 <= length("a-${local.u}"), length("a-${local.u}") == 1]  ->  [true,true,false]
+            [length(jsonencode({ a = local.u })) > 0, jsonencode([local.u]) == ""]  ->  [true,false]
+            [length(sort([local.u, "a"])), length(toset([local.u, "a"])) > 0]  ->  [2,true]""")
+
+    def test_but_no_more_than_that(self):
+        self.check("""
+            length("a-${local.u}") > 2  ->  late
+            length("${local.u}a") > 0  ->  late
+            anytrue([false, local.u == "a"])  ->  open
+            startswith("a-${local.u}", "a-b")  ->  open
+            length(toset(sort([local.u, "a"])))  ->  open""")
+
     def test_where_the_real_tools_see_more_it_is_open(self):
         self.check(r"""
             sort(["a", local.u])  ->  open
-            anytrue([true, local.u == "a"])  ->  open
             index([local.u], "a")  ->  open
-            startswith("a-${local.u}", "a")  ->  open
             tonumber([local.u])  ->  open
             element(local.u, 0)  ->  open""")
 
