@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import os
+import re
 from unittest import mock
 
 from engine import Engine, call, condition, file, output, thing
@@ -38,6 +39,41 @@ class Variables(Engine):
         self.stops("Invalid value for module.a.var.n on main.tf line 3")
         self.root(call("a", "n = null"), m=block('variable "n"', "nullable = false"))
         self.stops("It is null, but has nullable = false")
+
+
+class WhatFailsInOpenTofuFailsHere(Engine):
+
+    NULLS = "".join(block(f'variable "{name}"', f"type = {kind}", "default = null")
+                    for name, kind in (("text", "string"), ("names", "list(string)"), ("flag", "bool")))
+
+    def test_so_try_catches_it(self):
+        codes = ['contains(["a"], var.text)', 'tolist(["a", ["b"]])', "tomap({ a = 1, b = [] })", "coalesce(1, true)",
+                 "tostring(var.names)", "merge(var.text, {})", 'coalescelist(["a"], null)', "tolist([null, []])", "0 / 0",
+                 'format("%z", 1)', 'tonumber("10px")', 'csvdecode("")', "parseint(1, 10)", 'cidrcontains("::/8", "x")',
+                 'textencodebase64("é", "us-ascii")', 'fileset(".", "[")', "log(-1, 2)", "var.flag || false"]
+        self.applied(self.NULLS + output("o", "[%s]" % ", ".join(f"can({each})" for each in codes)))
+        self.assertEqual(dict.fromkeys(codes, False), dict(zip(codes, self.value("o"))))
+
+    def test_and_what_has_a_value_there_has_it_here(self):
+        values = {'coalescelist(var.names, ["a"])': ["a"], "concat(tolist([1]), tolist([true]))": [1, True], "5 % 0": 5,
+                  "var.flag && true": False, "var.flag || true": True, 'cidrhost("010.0.0.0/24", 1)': "10.0.0.1",
+                  'format("% d|%.3d|%E", 1, 2, 3)': " 1|002|3.000000E+00", 'parseint("Zz", 62)': 3817}
+        self.applied(self.NULLS + output("o", "[%s]" % ", ".join(values)))
+        self.assertEqual(values, dict(zip(values, self.value("o"))))
+
+    def test_the_rest_is_refused_with_the_function_and_the_reason(self):
+        for code, words in (('regex("\\\\p{Han}", "a")', "cannot compute regex() names a script"),
+                            ('format("%#x", 1)', "cannot compute format() rare flag"),
+                            ('cidrsubnet("10.0.0.0/8", -1, 0)', "cannot compute cidrsubnet() is negative")):
+            self.root(output("o", f"can({code})"))
+            self.assertRegex(" ".join(self.refused("plan").split()), re.escape(words).replace(r"\(\)\ ", r"\(\).*"))
+
+    def test_a_count_that_opentofu_knows_is_planned(self):
+        for count in ('length("a-${terraform_data.a.id}") > 0 ? 1 : 0', "length(terraform_data.a.id[*])",
+                      'anytrue([true, terraform_data.a.id == ""]) ? 1 : 0', "length(sort([terraform_data.a.id]))"):
+            self.root(thing("a") + thing("b", f"count = {count}"))
+            self.assertIn("2 to add", self.done("plan"))
+            self.assertNotIn("unknown-until-apply", self.run_main("review").out)
 
 
 class Conditions(Engine):

@@ -1,6 +1,8 @@
 """The functions, refusals included. Results but "open" are those of OpenTofu 1.11.5."""
 from __future__ import annotations
 
+import json
+
 from tables import Values
 
 
@@ -10,7 +12,7 @@ class Texts(Values):
         self.check(r"""
             [upper("aé"), lower("AÉ"), title("ab-c d_e 1f")]  ->  ["AÉ","aé","Ab-C D_e 1f"]
             upper("aß")  ->  "Aß"
-            upper("ŉ")  ->  open
+            upper("ŉ")  ->  "ŉ"
             [trim("-a-", "-"), trimspace(" a\n"), chomp("a\r\n\n")]  ->  ["a","a","a"]
             [trimprefix("aab", "a"), trimsuffix("abb", "b")]  ->  ["ab","ab"]
             [startswith("ab", "a"), endswith("ab", "a"), strcontains("ab", "b")]
@@ -34,7 +36,7 @@ class Texts(Values):
             [substr("hello", 1, 2), substr("hello", -2, -1), substr("hello", 0, 0), substr("a", 5,
                 1)]
                 ->  ["el","lo","",""]
-            substr("hello", -1, 0)  ->  open
+            substr("hello", -1, 0)  ->  "o"
             substr("hello", -3, 1)  ->  "l"
             [split(",", "a,,b"), split("", "ab"), split(",", "")]  ->  [["a","","b"],["a","b"],[""]]
             [join("-", ["a", 1], ["b"]), join("-", [])]  ->  ["a-1-b",""]
@@ -72,8 +74,8 @@ class Texts(Values):
             csvdecode("a,b\n")  ->  []
             csvdecode("a,b\n1\n")  ->  error
             csvdecode("a,a\n1,2\n")  ->  error
-            csvdecode("a\nx\"y\n")  ->  open
-            csvdecode("a\n\"x\"y\n")  ->  open""")
+            csvdecode("a\nx\"y\n")  ->  error
+            csvdecode("a\n\"x\"y\n")  ->  error""")
 
 
 class Formats(Values):
@@ -114,9 +116,9 @@ class Formats(Values):
 
     def test_corners_of_go_are_left_open(self):
         self.check(r"""
-            format("%")  ->  open
-            format("%[0]s", 1)  ->  open
-            format("%5t", true)  ->  open
+            format("%")  ->  error
+            format("%[0]s", 1)  ->  error
+            format("%5t", true)  ->  "true"
             format("%3s", "\u0d15")  ->  open""")
 
     def test_an_unknown_argument_leaves_the_start_known(self):
@@ -161,26 +163,27 @@ class Patterns(Values):
             regex("é", "é")  ->  "é"
             """)
 
-    def test_what_python_would_match_otherwise_is_left_open(self):
-        self.check(r"""
-            regex("(?=a)a", "a")  ->  error
-            regex("a++", "a")  ->  open
-            regex("a{,2}", "a")  ->  open
-            regex("\\Q(\\E", "a(b")  ->  open
-            regex("(a)\\1", "aa")  ->  open
-            regex("(?i)é", "É")  ->  open
-            regex("a(?i)b", "aB")  ->  open
-            regex("[+--]", "+")  ->  open
-            regex("\\s", "\u000b")  ->  open""")
+    def test_what_go_refuses_is_an_error(self):
+        for pattern in r"""(?=a)a a++ a{2}{3} *.a (a)\1 \Z \e [k-a] [a-\d] [a [[:nope:]] (?x) a) .{1,1024} (a{40}){30} a{2,1}
+                           \x{110000} (?P<n>a)(b)""".split():
+            self.check(f'can(regexall({json.dumps(pattern)}, "a"))  ->  false')
 
-    def test_replace_takes_a_pattern_between_slashes(self):
+    def test_classes_flags_and_escapes_mean_what_they_mean_in_go(self):
         self.check(r"""
-            [replace("a.b", ".", "-"), replace("a/b", "/", "-"), replace("/a", "/a", "-"),
-                replace("a/", "a/", "-")]
-                ->  ["a-b","a-b","-","-"]
-            [replace("a.b", "/./", "-"), replace("ab", "//", "-")]  ->  ["---","-a-b-"]
-            replace("xaby", "/(a)(?P<n>b)/", "$n$${1}$0$$$9.")  ->  "xbaab$.y"
-            """)
+            [regex("[\\w-\\.]+", "a-b.c@"), regex("[+--]", "+"), regex("[]a]+", "a]")]  ->  ["a-b.c","+","a]"]
+            [regex("[[:^space:]]+", " ab "), regexall("\\s", "\u000b"), regex("[^\\W_]", "_a")]  ->  ["ab",[],"a"]
+            [regex("\\p{L}+", "1éa"), regex("\\PL", "é1"), regex("[\\p{Lu}\\pN]+", "aÉ1")]  ->  ["éa","1","É1"]
+            [regex("^(?i)é", "É"), regex("a(?i)b", "aB"), regexall("(?i:a)(?-i)b", "AB")]  ->  ["É","aB",[]]
+            [regex("(?U)a+", "aa"), regex("(?U)a+?", "aa"), regex("(?s).", "\n")]  ->  ["a","aa","\n"]
+            [regex("\\Q(\\E", "a(b"), regex("\\x{41}\\102", "AB"), regex("a{,2}", "a{,2}")]  ->  ["(","AB","a{,2}"]
+            [regex("(a*)*", "aa"), regex("(a*)+", "b"), regex("\\B", "")]  ->  [["aa"],[""],""]""")
+
+    def test_what_we_cannot_translate_is_left_open(self):
+        self.check(r"""
+            regex("\\p{Greek}", "a")  ->  open
+            regex("(?P<n>a)|(?P<n>b)", "a")  ->  open
+            regex("((a*)*)*", "a")  ->  open
+            regex("(a?){40}b", "a")  ->  open""")
 
 
 class Numbers(Values):
@@ -205,7 +208,7 @@ class Numbers(Values):
             [parseint("-10", 2), parseint("fF", 16), parseint("z", 36)]  ->  [-2,255,35]
             parseint("2", 2)  ->  error
             parseint("0", 1)  ->  error
-            parseint("z", 37)  ->  open""")
+            parseint("z", 37)  ->  35""")
 
     def test_a_range_has_at_most_1024_numbers(self):
         self.check(r"""
@@ -285,7 +288,7 @@ class Lists(Values):
                 contains([1, 2], 2)]
                 ->  [true,false,false,true,true]
             contains("a", "a")  ->  error
-            contains([1], null)  ->  open
+            contains([1], null)  ->  error
             [alltrue([]), alltrue([true, "false"]), anytrue([]), anytrue([false, "true"])]
                 ->  [true,false,false,true]
             [length({ a = 1 }), length([])]  ->  [1,0]
@@ -564,7 +567,7 @@ class Encodings(Values):
             textencodebase64("a", "UTF-16")  ->  open
             base64decode("6Q==")  ->  error
             base64gunzip("H4sIAAAAAAAAA0sEAEO+t+gBAAAA")  ->  "a"
-            base64gunzip("YQ==")  ->  open
+            base64gunzip("YQ==")  ->  error
             urldecode("a+%C3%A9")  ->  "a é"
             urldecode("%z")  ->  error
             can(regex("^(?=.*a)", "a"))  ->  false

@@ -79,7 +79,7 @@ class Patterns(Values):
             fileset(".", "*a*a*a*a*a*")  ->  []
             fileset(".", "*a*a*a*a*a*a*")  ->  open
             parseint(format("%064d", 1), 2)  ->  1
-            parseint(format("%065d", 1), 2)  ->  open""")
+            parseint(format("%081d", 1), 2)  ->  open""")
 
 
 class Instances(Values):

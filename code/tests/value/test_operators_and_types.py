@@ -287,8 +287,8 @@ class Files(Values):
             fileset("d", "{a,b}.*")  ->  ["a.txt","b.md"]
             fileset("d", "[a-b].??")  ->  ["b.md"]
             fileset("none", "*")  ->  []
-            fileset("d", "a**")  ->  open
-            fileset("d", "a,b")  ->  open
+            fileset("d", "a**")  ->  ["a.txt"]
+            fileset("d", "a,b")  ->  []
             fileset("d", "*/../*")  ->  open""")
 
 
@@ -353,7 +353,7 @@ class TypesOfResults(Values):
             true ? 1 : split(",", local.u)[0]  ->  "1"
             true ? 1 : (local.u == "a" ? "b" : "c")  ->  "1"
             true ? 1 : (local.u == "a" ? ["b"] : ["c"])[0]  ->  "1"
-            true ? 1 : upper("ŉ")  ->  open
+            true ? 1 : format("%#x", 1)  ->  open
             true ? 1 : can(local.u) ? 2 : 3  ->  1
             length(local.u == "a" ? { a = 1 } : { a = 2 })  ->  1
             length(local.u == "a" ? [1] : [1, 2])  ->  late

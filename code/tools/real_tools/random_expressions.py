@@ -14,6 +14,18 @@ variable "none" {
   type    = string
   default = null
 }
+variable "no_list" {
+  type    = list(string)
+  default = null
+}
+variable "no_map" {
+  type    = map(string)
+  default = null
+}
+variable "no_bool" {
+  type    = bool
+  default = null
+}
 variable "empty" {
   type    = list(string)
   default = []
@@ -24,8 +36,10 @@ variable "rules" {
 }
 """
 # The forms of a (S)tring, (N)umber, (B)ool, (L)ist, (M)ap or (A)ny value. " ¦ " parts them, and @S stands for a string.
+# @Z stands for a null, @P for a regular expression, and @T for a text to match.
 LEAVES = {
     "S": r'"a" ¦ "b" ¦ "" ¦ "a,b" ¦ " Web-01 x" ¦ "2" ¦ "true" ¦ "é<" ¦ "a/b.c/" ¦ "x\ny\n" ¦ local.u ¦ var.none',
+    "Z": 'null ¦ var.none ¦ tostring(null) ¦ var.no_list ¦ var.no_map ¦ var.no_bool ¦ tonumber(null)',
     "N": "0 ¦ 1 ¦ 1 ¦ 2 ¦ 3 ¦ -1 ¦ 10 ¦ 2.5 ¦ 0.1 ¦ var.rules.b.port",
     "B": 'true ¦ false ¦ true ¦ false ¦ (local.u == "a")',
     "L": '[] ¦ ["b", "a", "b"] ¦ [1, 2] ¦ ["a"] ¦ var.empty ¦ var.rules.b.tags ¦ [local.u, "a"] ¦ terraform_data.n[*].id',
@@ -64,13 +78,42 @@ FORMS = {
          ' ¦ yamldecode("k: ${@S}\\nl:\\n- [${@A}]")'}
 
 
-def expression(chance: random.Random, kind: str = "", depth: int = 3) -> str:
-    """Return an expression of a kind, such as "S" for a string."""
+FORMS["S"] += """ ¦ replace(@T, "/@P/", "<$1|$0|$${n}>") ¦ replace(@T, "/@P/", "") ¦ try(tostring(regex("@P", @T)), "none")"""
+FORMS["B"] += """ ¦ can(regex("@P", @T)) ¦ can(regex("^@P$", @T)) ¦ (length("a-${@S}") > @N) ¦ (length(jsonencode(@A)) == @N)"""
+FORMS["L"] += """ ¦ regexall("@P", @T) ¦ regexall("@P", @T)"""
+LEAVES["T"] = (r'"" ¦ "a" ¦ "aab" ¦ "Ab-1 b" ¦ "a.b@k_S" ¦ "a\nb\n" ¦ "ab{,2}]" ¦ "\u000b\t a" ¦ "Éé\u212aß\u017f" ¦ "αΣς٣€"')
+# Go's syntax, construct by construct, with some that it refuses. In a group, # stands for another pattern.
+ATOMS = r"""a a a b b k s é σ . . ^ $ - ] { \A \z \Z \b \B \d \D \s \S \w \W \. \- \_ \n \t \v \e \1 \0 \141 \x61 \x6 \x{e9} \C
+    \Qa.\E \Q( \pL \PL \p{Lu} \p{^Ll} \pN \p{Sc} \p{Any} \p{Greek} [ab] [^a] [a-k] [k-a] [\w-\.] [a-\d] []a] [^]] [+--] [a [\b]
+    [[:alpha:]] [[:^space:]] [^[:upper:]\d] [[:punct:]] [[:nope:]] [:alpha:] [\PL\n] [^\W_] [a&&b] [a-] (?i) (?-i) (?m) (?s) (?U)
+    (#) (#) (#) (#|#) (|#) (?:#) (?:#|#) (?i:#) (?is-m:#) (?P<n>#) (?<m>#) (?=#) (?x:#) (# ) #|#""".split()
+REPEATS = [""] * 14 + "* * + + ? ? *? +? ?? {2} {0} {1,} {0,2} {1,2}? {2,} {,2} {2,1} {01} {40} {1001} ** ++".split()
+
+
+def pattern(chance: random.Random, depth: int = 2) -> str:
+    """Return a regular expression."""
+    atoms = [each for each in ATOMS if depth or "#" not in each]
+    text = "".join(chance.choice(atoms) + chance.choice(REPEATS) for _ in range(chance.choice([1, 1, 2, 3])))
+    return re.sub("#", lambda _: pattern(chance, depth - 1), text)
+
+
+def expression(chance: random.Random, kind: str = "", depth: int = 3, with_null: bool = False) -> str:
+    """Return an expression of a kind, such as "S" for a string. ``with_null`` makes one of its arguments a null."""
+    if kind == "P":
+        return pattern(chance).replace("\\", "\\\\").replace("${", "$${")
+    if kind in ("T", "Z"):
+        return chance.choice(LEAVES[kind].split(" ¦ "))
     if not kind or chance.random() < 0.02:
         kind = chance.choice("SNBLM")
-    is_leaf = depth <= 0 or depth < 3 and chance.random() < 0.4
+    if depth == 3 and chance.random() < 0.15:
+        return chance.choice(['try({}, "failed")', "can({})"]).format(expression(chance, kind, 1, with_null=True))
+    is_leaf = not with_null and (depth <= 0 or depth < 3 and chance.random() < 0.4)
     form = chance.choice(re.split(r" ¦ |\n +", (LEAVES if is_leaf else FORMS)[kind]))
-    text = re.sub(r"@(\w)", lambda hole: expression(chance, hole[1], depth - 1), form)
+    holes = [*re.finditer("@[SNBLMAT]", form)]
+    if with_null and holes:
+        start, end = chance.choice(holes).span()
+        form = f"{form[:start]}@Z{form[end:]}"
+    text = re.sub(r"@([A-Z])", lambda hole: expression(chance, hole[1], depth - 1), form)
     return f"({text})" if kind == "N" else text
 
 
