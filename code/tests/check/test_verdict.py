@@ -175,6 +175,17 @@ class NoChangeHasToBeShown(Edited):
         self.assertIn("to the newest", self.left_out(f"«{needs('~> 5.0')}¦{BUCKET}»"))
         self.assertIn("goes from hashicorp/aws to other/aws", self.left_out(needs('6", source = "«hashicorp¦other»/aws')))
 
+    def test_so_is_a_step_of_a_provider_below_version_1_that_starts_before_our_rules(self):
+        def step(name, old, new):
+            pinned = block("terraform", block("required_providers", f'{name} = {{ version = "«{old}¦{new}»" }}'))
+            return self.left_out(pinned + block(f"{name}_user.a"))
+        self.assertIn("The snowflake provider goes from version 0.71 to 0.94", step("snowflake", "0.71.0", "0.94.1"))
+        self.assertIn("from version 0.71 to 0.72", step("snowflake", "~> 0.71.0", "~> 0.72.0"))
+        self.assertIn("from version 0.71 to the newest", step("snowflake", "0.71.0", "~> 0.71"))
+        self.assertNotIn("goes from", step("snowflake", "0.71.0", "0.71.2"))
+        self.assertNotIn("goes from", step("proxmox", "0.60.0", "0.66.1"))
+        self.assertNotIn("goes from", step("acme", "0.1.0", "0.2.0"))
+
     def test_the_files_of_a_tool_that_we_do_not_read_are_named(self):
         files = {"components/a/main.tf": BUCKET, "stacks/prod.yaml": "a: «1¦2»"}
         self.assertEqual("", self.left_out(files))
