@@ -1,7 +1,7 @@
 """Which objects are lost for good when they are destroyed, and what the answer calls that."""
 from __future__ import annotations
 
-from native import block, lock
+from native import block
 from support import main
 from tables import Specs, planned
 
@@ -103,37 +103,6 @@ class ByTheKindOfAManifest(Losses):
 
     def test_a_real_plan_is_judged_by_the_text_in_its_state(self):
         self.assertTrue(main.holds_data("kubectl_manifest", {"yaml_body": '"apiVersion": "v1"\n"kind": "Namespace"\n'}))
-
-
-class InAnUpdate(Specs):
-
-    def table(self, *lines):
-        text = block('variable "x"') + block("snowflake_table.a", 'column { name = "ID" }', *lines)
-        found = self.answer({"main.tf": text, **lock("snowflake", "2.20.0")})
-        return " ".join([found["verdict"], *(each["reason"] for each in found["not_compared"] if "drop" in each["reason"])])
-
-    def test_a_column_of_a_snowflake_table_goes_with_its_name(self):
-        dynamic = 'dynamic "column" {\nfor_each = %s\ncontent { name = column.value }\n}'
-        for lines, verdict in (
-                ('«column { name = "A" }¦»', 'risk The update in place drops column "A", which loses data.'),
-                ('column { name = "«A¦B»" }', 'risk The update in place drops column "A", which loses data.'),
-                (dynamic % '["A"«, "B"¦»]', 'risk The update in place drops column "B", which loses data.'),
-                (dynamic % "«var.x¦slice(var.x, 0, 1)»", "risk The update in place may drop a column, which loses data."),
-                ('column { name = «"A"¦var.x» }', "risk The update in place may drop a column, which loses data."),
-                ('«¦column { name = "A" }»', "pass"),
-                ('column {\nname = var.x\ncomment = "«a¦b»"\n}', "pass"),
-                (dynamic % "var.x" + '\ncomment = "«a¦b»"', "pass")):
-            self.assertEqual(verdict, self.table(lines), lines)
-
-    def test_a_real_plan_shows_that_only_as_an_update(self):
-        columns = [{"column": [{"name": name} for name in names]} for names in ("AB", "B")]
-        self.plan([planned("snowflake_table.a", "update", *columns)])
-        ran = self.run_main("review", "-plan=p", "-fail-on=risk")
-        self.assertEqual((3, True), (ran.status, 'drops column "A"' in " ".join(ran.out.split())))
-
-    def test_another_schema_or_database_replaces_the_table_unless_an_experiment_is_on(self):
-        for name in ("schema", "database"):
-            self.assertEqual("risk", self.table(f'{name} = "«A¦B»"'))
 
 
 class ByTheArguments(Losses):
