@@ -38,3 +38,18 @@ class AnElastiCacheVersion(Edited):
             for edit, action in (("7.0¦7.1", "update"), ("1.6.6¦1.6.12", "update"), ("6.x¦7.0", "update"),
                                  ("7.1¦7.0", "replace?"), ("6.x¦6.0", "replace?")):
                 self.assertEqual(f"{action} a", self.forecast(block(f"aws_elasticache_{kind}.a", f'engine_version = "«{edit}»"')))
+
+
+class AnEmptyOverride(Edited):
+
+    def with_name(self, name, kind="string", default='""'):
+        text = block('variable "x"', f"type = {kind}") + block("locals", f"own = {default}")
+        return self.answer(text + bucket(f"«var.x¦{name}»"))["verdict"]
+
+    def test_is_skipped_by_coalesce_as_null_is(self):
+        for name in ("coalesce(local.own, var.x)", 'coalesce(null, "", var.x)', 'coalesce(var.x, "")'):
+            self.assertEqual("pass", self.with_name(name), name)
+
+    def test_but_a_blank_counts_and_a_number_becomes_a_text(self):
+        self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", default='" "'))
+        self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", kind="number"))
