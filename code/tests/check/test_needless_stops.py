@@ -53,3 +53,10 @@ class AnEmptyOverride(Edited):
     def test_but_a_blank_counts_and_a_number_becomes_a_text(self):
         self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", default='" "'))
         self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", kind="number"))
+
+
+class ALogMetricFilter(Edited):
+
+    def test_is_not_held_by_an_alarm_which_only_stores_a_name(self):
+        self.assertEqual("", self.rules(block("aws_cloudwatch_log_metric_filter.a", 'name = "«a¦b»"') + block(
+            "aws_cloudwatch_metric_alarm.a", "metric_name = aws_cloudwatch_log_metric_filter.a.name")))
