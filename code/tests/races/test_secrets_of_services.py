@@ -31,3 +31,23 @@ class TheNameOfASecret(Stacks):
                     ("cloud_run_v2_service", "template.containers.env.value"),
                     ("cloudfunctions2_function", "service_config.environment_variables")):
             self.assertFalse(self.is_race(*row), row)
+
+
+class InstancesOfOneBlock(Stacks):
+
+    def waits(self, mounted, filled):
+        self.root(block("google_secret_manager_secret.all", 'for_each = toset(["a", "b"])', "secret_id = each.key")
+                  + block("locals", 'b = google_secret_manager_secret.all["b"]', 'key = "b"')
+                  + block("google_cloudfunctions2_function.f", block("service_config", *(
+                      block("secret_environment_variables", f"secret = {each}.secret_id") for each in mounted)))
+                  .replace("ALL", "google_secret_manager_secret.all")
+                  + block("google_secret_manager_secret_version.v", f"secret = google_secret_manager_secret.all{filled}.id"))
+        return "hidden-dependency" in self.run_main("review").out
+
+    def test_are_not_paired_if_both_keys_are_written_out_and_differ(self):
+        self.assertFalse(self.waits(['ALL["a"]'], '["b"]'))
+
+    def test_are_paired_if_any_use_may_be_of_the_same_instance(self):
+        for mounted in (['ALL["b"]'], ['ALL["a"]', 'ALL["b"]'], ['ALL["a"]', "local.b"], ['ALL["a"]', "ALL[local.key]"]):
+            self.assertTrue(self.waits(mounted, '["b"]'), mounted)
+        self.assertTrue(self.waits(['ALL["a"]'], "[terraform.workspace]"))
