@@ -55,6 +55,37 @@ class AnEmptyOverride(Edited):
         self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", kind="number"))
 
 
+class AKeyOfAnOutput(Edited):
+
+    def with_use(self, keys, use, more=""):
+        backend = 'backend = "s3"', 'config = { bucket = "s", key = "base" }'
+        return self.answer({
+            "base/main.tf": block("terraform", block('backend "s3"', 'bucket = "s"', 'key = "base"')) + more
+            + block('output "site"', f'value = {{ kept = "a", {keys} }}'),
+            "app/main.tf": block("terraform", block('backend "s3"', 'bucket = "s"', 'key = "app"'))
+            + block("data.terraform_remote_state.base", *backend)
+            + bucket(use.replace("SITE", "data.terraform_remote_state.base.outputs.site"))})["verdict"]
+
+    EDITS = '«¦k = "b"»', '«k = "b"¦»', 'k = "«b¦c»"', 'k = { «a¦b» = 1 }'
+
+    def test_that_comes_goes_or_changes_leaves_the_readers_of_other_keys_alone(self):
+        for keys in self.EDITS:
+            for use in ("SITE.kept", 'SITE["kept"]'):
+                self.assertEqual("pass", self.with_use(keys, use), (keys, use))
+
+    def test_reaches_its_own_readers_and_those_of_the_whole(self):
+        for keys in self.EDITS:
+            for use in ('try(SITE.k, "x")', 'lookup(SITE, "k", "x")', "jsonencode(SITE)", 'join("", keys(SITE))',
+                        "length(SITE)", 'merge({ k = "x" }, SITE).k', "SITE[terraform.workspace]", 'can(SITE.k) ? "a" : "b"'):
+                self.assertEqual("risk", self.with_use(keys, use), (keys, use))
+
+    def test_a_missing_module_counts_only_if_the_output_depends_on_it(self):
+        call = block('module "m"', 'source = "acme/vpc/aws"', 'name = "«a¦b»"')
+        for keys, is_reached in (('k = "«b¦c»"', False), ('k = "«b¦c»", id = module.m.id', True)):
+            self.with_use(keys, "SITE.kept", call)
+            self.assertEqual(is_reached, "aws_s3_bucket" in self.run_main("diff", "old", "new").out)
+
+
 class ALogMetricFilter(Edited):
 
     def test_is_not_held_by_an_alarm_which_only_stores_a_name(self):

@@ -152,6 +152,7 @@ class Modules(Choices):
             "shared table": self.shared_table,
             "state": self.from_state,
             "new output": self.from_new_output,
+            "object output": self.from_object_output,
         }[way](at, name)
 
     def literal(self, at: Module, name: str) -> str:
@@ -353,6 +354,19 @@ class Modules(Choices):
             "fixed", f"{name} fallback",
             f"try({outputs}.{output}, {fallback})",
             f'lookup({outputs}, "{output}", {fallback})')
+
+    def from_object_output(self, at: Module, name: str) -> str:
+        """Let a commit add, remove or change a key of an output, and read one key or the whole."""
+        site = self.from_state(at, name)
+        keys = ["kept", "other", *["new"] * self.slips(f"{name} key comes")]
+        keys += [] if self.slips(f"{name} key goes") else ["old"]
+        self.files[f"{self.stacks[0].directory}/{name}_output.tf"] = block(
+            f'output "{name}"', f"value = {self.table(f'{name} key', *keys)}")
+        return self.pick(
+            "fixed", f"{name} use", *[f"{site}.kept"] * 3, f'{site}["old"]', f'try({site}.new, "none")',
+            f'lookup({site}, "old", "none")', f"jsonencode({site})", f'join("-", keys({site}))',
+            f'join("-", [for each in {site} : each])', f"tostring(length({site}))",
+            f'merge({{ new = "none" }}, {site}).new')
 
     # --- The next methods write blocks and modules. ---
 

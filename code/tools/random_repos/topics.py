@@ -102,8 +102,11 @@ SUITING_DEFAULT = Topic("suiting-default", "literal", JOBS, (BACKEND_FILES, "wri
 # Here an edit is harmless in prod. Only a file that git ignores tells that it is not so in dev.
 IGNORED_FILES = Topic("ignored-files", "literal", WITH_FILES, stacks=(1,))
 
+# Here an output gains, loses or changes a key, and another stack reads one key or the whole.
+OBJECT_OUTPUT = Topic("object-output", "object output", PLAIN + OWN_FILES, ("written", ""), (2,), aim="key")
+
 IN_TWO_STAGES = APPLIED_BRANCH, OTHER_STATE, UPGRADE, SUITING_DEFAULT, IGNORED_FILES
 
 # Consecutive seeds go through these in turn.
 ROUND = (*RUNS, *UNKNOWNS, *[FREE] * FREE_DRAWS, IGNORED_FILES, PIPELINE, *HIDDEN_LOSSES,
-         UPGRADE, SUITING_DEFAULT)
+         UPGRADE, SUITING_DEFAULT, OBJECT_OUTPUT)
