@@ -146,3 +146,23 @@ class AdviceIsNeverWhatTheCodeHas(Explaining):
     def test_with_that_line_the_race_is_gone(self):
         self.files({**self.FILES, "safe/main.tf": self.SAFE.replace('"id" {', f'"id" {{\n{self.LINE}')})
         self.assertEqual(0, self.run_main("review", "-all").status)
+
+
+class ForKeysThatAreUnknownUntilApply(Explaining):
+
+    ERROR = 'Error: Invalid for_each argument\n\n  on %s line 2, in resource "x_job" "a":\n'
+
+    def test_a_boolean_is_advised_only_if_both_results_of_a_condition_have_known_keys(self):
+        for keys, advice in (("length(local.ids) > 0 ? local.ids : toset([])", "fixed keys"),
+                             ('x_key.a.id == "" ? {} : { (x_key.a.id) = 1 }', "fixed keys"),
+                             ('x_key.a.id == "" ? {} : x_key.a.on ? {} : { (x_key.a.id) = 1 }', "fixed keys"),
+                             ('x_key.a.id == "" ? {} : { main = x_key.a.id }', "boolean variable"),
+                             ('x_key.a.id == "" ? toset([]) : toset(["main"])', "boolean variable")):
+            text = block("x_job.a", f"for_each = {keys}") + block("x_key.a") + block("locals", 'ids = toset(["a", x_key.a.id])')
+            self.assertIn(advice, self.explained(text, self.ERROR % "main.tf"), keys)
+
+    def test_a_depends_on_is_removed_where_it_stands(self):
+        self.files({"m/main.tf": block("x_job.a", "for_each = toset([data.x_zone.a.name])") + block("data.x_zone.a")})
+        text = block("x_key.a") + block('module "m"', 'source = "./m"', "depends_on = [x_key.a]")
+        line = text.splitlines().index('module "m" {') + 1
+        self.assertRegex(self.explained(text, self.ERROR % "m/main.tf"), f"Remove depends_on from module.m .* at main.tf:{line}")
