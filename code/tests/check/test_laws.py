@@ -51,7 +51,7 @@ class NoLawIsBroken(unittest.TestCase):
 class TheLawsOfTheReport(unittest.TestCase):
     """CI tries them on all baselines, and on a hundred drawn repositories."""
 
-    def test_each_stake_is_named_and_undoing_the_named_edits_ends_a_loss(self):
+    def test_each_stake_is_named_undoing_the_edits_ends_a_loss_and_a_stop_shows_what_a_pass_would(self):
         sources = [*(each for each in report_laws.case_paths() if each.parent.name == "reports"), 24, 74]
-        self.assertEqual({report_laws.NAMED, report_laws.UNDONE},
+        self.assertEqual({*report_laws.KEPT},
                          {each for source in sources for each in report_laws.results_of(source)})

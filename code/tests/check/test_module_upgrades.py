@@ -105,7 +105,7 @@ class AChangedDefaultGetsItsLine(Upgrading):
     def test_all_lines_come_at_once_and_the_old_version_comes_last(self):
         comment = self.upgrade(self.MODULE)
         self.assertEqual("encrypted = false  # now true\ngroup     = true  # now false\n", first_code(comment))
-        self.assertRegex(comment, r'(?s)To keep what you have, add to module `"m"` at `main.tf:1`.*stay on old1\.\s*\Z')
+        self.assertRegex(comment, r'(?s)To keep what you have, add to module `"m"` at `main.tf:1`.*stay on old1\.\s*\*\*Also')
         self.assertEqual("pass", self.verdict_with(comment))
 
     def test_a_default_that_destroys_nothing_is_only_named(self):

@@ -60,7 +60,8 @@ class AlikeThingsShareALine(Report):
         self.assertRegex(self.after({**stacks, **module("x")}, module("y")).out,
                          r"(?s)In\s+module.m\s+of\s+a,\s+b,\s+c\s+and\s+2\s+more.*Destroyed in a, b, c and 2 more:")
         text = self.told("review", "-since=HEAD", "-format=markdown")
-        self.assertEqual((1, 2), (text.count("that replaces:"), text.count("- replace")))
+        shown, _, folded = text.partition("<details>")
+        self.assertEqual((1, 1, 2), (text.count("that replaces:"), shown.count("- replace"), folded.count("- replace")))
         self.assertEqual(1, self.told("diff").count("To keep it"))
 
     def stacks_with_one_module(self, module, **calls):

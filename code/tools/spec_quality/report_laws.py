@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tries two laws of the report on all baselines, and on drawn repositories.
+"""Tries three laws of the report on all baselines, and on drawn repositories.
 
     python3 code/tools/spec_quality/report_laws.py [--drawn COUNT] [WORD...]
 
@@ -7,6 +7,7 @@
        they name it or count it. Neither the paste nor the list of changes counts as naming.
     2. If a cause says to undo its edits, and the lines that it names are undone, its losses are gone.
        That is tried again with an unused local value added to each edited file, which no cause may name.
+    3. Outside its folds, a comment that stops names each machine, block and removed stack that it would name if all were accepted.
 
 A WORD chooses the baselines that have it in their path.
 """
@@ -21,7 +22,7 @@ import subprocess
 import sys
 import tempfile
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from unittest import mock
@@ -31,7 +32,7 @@ from baselines import CODE, Case, case_paths, main, parse_case, repository_of
 sys.path.append(str(CODE / "tools" / "random_repos"))
 import laws  # noqa: E402
 
-NAMED, UNDONE = "stakes are named", "losses are undone"
+KEPT = NAMED, UNDONE, SHOWN = "stakes are named", "losses are undone", "stops show what a pass would"
 COUNTED = re.compile(r"\d+ (more|modules such as|instances like)")
 
 
@@ -82,6 +83,27 @@ def naming(answer: main.ReviewAnswer, causes: dict[bool, list[main.ReportCause]]
             yield f"law 1: {names} is neither named nor counted"
         else:
             yield NAMED
+
+
+def showing(answer: main.ReviewAnswer) -> Iterator[str]:
+    """Try law 3."""
+    def visible(told: main.ReviewAnswer) -> str:
+        sections = main.comment_sections(told, main.report_causes(told, True), True)[""]
+        return re.sub(r"[`\\]", "", " ".join(item for _, items in sections for item in items))
+
+    def accepted(stakes: Iterable[main.Stake]) -> tuple[main.Stake, ...]:
+        return tuple(each._replace(accepted_by="It is meant.") for each in stakes)
+    if answer.changes is None or answer.verdict(True).word == "pass":
+        return
+    passing = answer._replace(
+        result=answer.result._replace(findings=[], problems=[]), reviews={}, between=[], stakes=[*accepted(answer.stakes)],
+        not_compared=[each._replace(stakes=accepted(each.at_stake)) for each in answer.not_compared])
+    at_stake = {main.without_keys(each.what) for each in answer.stakes}  # law 1 is about those
+    names = {each.address for each in answer.destroyed if main.without_keys(each.address) not in at_stake}
+    names |= {"Machines destroyed", "left behind", *(each.stack for each in answer.changes if each.stays_behind)}
+    of_pass, of_stop = visible(passing), visible(answer)
+    lacking = sorted(each for each in names if each in of_pass and each not in of_stop)
+    yield f"law 3: only a pass shows {lacking}" if lacking else SHOWN
 
 
 def undone(file: str, lines: set[int]) -> str:
@@ -159,15 +181,16 @@ def drawn_case(seed: int) -> Case:
 
 
 def results_of(source: Path | int) -> list[str]:
-    """Return what both laws give for a baseline or a seed."""
+    """Return what the laws give for a baseline or a seed."""
     case = drawn_case(source) if isinstance(source, int) else parse_case(source.read_text(encoding="utf-8"))
     with repository_of(case):
         if not (found := review(case.options)):
             return []
-        results = [*naming(*found), *(each for cause in found[1][True] for each in undoing(cause, case.options))]
+        results = [*naming(*found), *showing(found[0])]
+        results += [each for cause in found[1][True] for each in undoing(cause, case.options)]
         if any(main.edits_of_all(cause.stakes) for cause in found[1][True]):
             results += beside_bystanders(case.options)
-    return [each if each in (NAMED, UNDONE) else f"{source}: {each}" for each in results]
+    return [each if each in KEPT else f"{source}: {each}" for each in results]
 
 
 def command() -> int:
@@ -178,7 +201,7 @@ def command() -> int:
     paths = [path for path in case_paths() if any(word in str(path) for word in options.words or [""])]
     with ProcessPoolExecutor() as pool:
         results = Counter(each for own in pool.map(results_of, [*paths, *range(options.drawn)]) for each in own)
-    totals = [f"{results.pop(each, 0)} {each}" for each in (NAMED, UNDONE)]
+    totals = [f"{results.pop(each, 0)} {each}" for each in KEPT]
     print(*results, f"{', '.join(totals)}, {len(results)} laws are broken", sep="\n")
     return 1 if results else 0
 

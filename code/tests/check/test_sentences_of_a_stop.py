@@ -1,0 +1,43 @@
+"""The check: a blocked author sees all that is destroyed, and is sent to the right place."""
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+
+from native import Committed, block
+from support import run
+from tables import Specs, planned
+
+LOST = block("aws_s3_bucket.a", 'bucket = "«a¦b»"')
+AT_RISK = block('variable "x"') + block("aws_s3_bucket.a", 'bucket = «"a"¦var.x»')
+BACKEND = block("terraform", block('backend "s3"', 'bucket = "s"', 'key = "%s"'))
+
+
+class Stops(Specs):
+
+    def unfolded(self, texts):
+        """Return what the comment shows before its first fold."""
+        self.compared(texts, "-help")
+        git = ["git", "-C", self.path("new"), "-c", "user.name=t", "-c", "user.email=t@example.com"]
+        for words in (["init", "-q"], [f"--work-tree={self.path('old')}", "add", "-A"], ["commit", "-qm", "old"]):
+            subprocess.run([*git, *words], check=True)
+        comment = run(self.path("new"), "review", "-since=HEAD", "-format=markdown").out
+        return comment.partition("<details>")[0].replace("`", "")
+
+
+class AStopShowsWhatAPassWould(Stops):
+
+    def test_the_machines_and_the_other_blocks_that_go(self):
+        others = block("aws_instance.m", 'ami = "«a¦b»"') + f"«{block('aws_iam_role.r')}¦»"
+        for cause in ("", LOST, AT_RISK):
+            shown = self.unfolded(others + cause)
+            self.assertIn("Machines destroyed or replaced: aws_instance.m.", shown)
+            self.assertIn("- delete aws_iam_role.r", shown)
+            self.assertNotIn("- replace aws_s3_bucket.a", shown, "its cause names that")
+            self.assertIn("Machines destroyed or replaced: aws_instance.m.", self.compared(others + cause).out)
+
+    def test_a_deleted_stack(self):
+        for cause in (block("aws_vpc.a"), LOST, AT_RISK):
+            files = {"old/main.tf": f"«{BACKEND % 'old'}{block('aws_db_instance.a')}¦»", "app/main.tf": BACKEND % "app" + cause}
+            self.assertIn("1 object is left behind in old.", self.unfolded(files))
