@@ -41,3 +41,22 @@ class AStopShowsWhatAPassWould(Stops):
         for cause in (block("aws_vpc.a"), LOST, AT_RISK):
             files = {"old/main.tf": f"«{BACKEND % 'old'}{block('aws_db_instance.a')}¦»", "app/main.tf": BACKEND % "app" + cause}
             self.assertIn("1 object is left behind in old.", self.unfolded(files))
+
+
+class ASourceWithoutAFolder(Stops):
+
+    def unit(self, source, module):
+        return {"live/terragrunt.hcl": block("terraform", f'source = "{source}"'), "modules/a/main.tf": module}
+
+    def test_is_said_not_to_exist(self):
+        for source in ("../«modules¦gone»/a", "../«modules¦gone»//a", "${get_terragrunt_dir()}/../«modules¦gone»/a"):
+            shown = self.unfolded(self.unit(source, block("aws_vpc.a")))
+            self.assertIn("names a folder that does not exist in the new revision. That is ../gone/a.", shown)
+            self.assertNotIn("not downloaded", shown)
+
+    def test_the_change_that_mends_it_is_a_risk_and_is_not_blamed_for_old_findings(self):
+        race = block("aws_iam_role.r") + block("aws_iam_role_policy.p", "role = aws_iam_role.r.id") + block(
+            "aws_eks_cluster.a", "role_arn = aws_iam_role.r.arn")
+        found = self.answer(self.unit("../«gone¦modules»/a", race))
+        self.assertEqual(("risk", []), (found["verdict"], found["findings"]))
+        self.assertIn("does not exist in the old revision", found["not_compared"][0]["reason"])
