@@ -60,3 +60,18 @@ class ASourceWithoutAFolder(Stops):
         found = self.answer(self.unit("../«gone¦modules»/a", race))
         self.assertEqual(("risk", []), (found["verdict"], found["findings"]))
         self.assertIn("does not exist in the old revision", found["not_compared"][0]["reason"])
+
+
+class AnArgumentThatAMajorUpgradeRenames(Stops):
+
+    def verdict(self, version, *lines):
+        pinned = block("required_providers", f'cloudflare = {{ source = "cloudflare/cloudflare", version = "{version}" }}')
+        return self.answer(block("terraform", pinned) + block("cloudflare_zone.a", *lines))["verdict"]
+
+    def test_is_no_sure_loss(self):
+        self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"'))
+        self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"', '«¦account = { id = "1" }»'))
+
+    def test_but_another_value_is_and_so_is_another_argument_within_one_version(self):
+        self.assertEqual("fail", self.verdict("«4.52¦5.8».0", '«zone = "a.example"¦name = "b.example"»'))
+        self.assertEqual("fail", self.verdict("5.«7¦8».0", '«zone¦name» = "a.example"'))
