@@ -75,3 +75,49 @@ class AnArgumentThatAMajorUpgradeRenames(Stops):
     def test_but_another_value_is_and_so_is_another_argument_within_one_version(self):
         self.assertEqual("fail", self.verdict("«4.52¦5.8».0", '«zone = "a.example"¦name = "b.example"»'))
         self.assertEqual("fail", self.verdict("5.«7¦8».0", '«zone¦name» = "a.example"'))
+
+
+class Advice(Stops):
+
+    def test_to_skip_a_module_says_when_and_stands_before_the_folds(self):
+        files = {"main.tf": BACKEND % "all" + block('module "m"', 'source = "./m"'), "m/main.tf": block('provider "aws"') + LOST}
+        self.assertIn('If m is never applied on its own, add "m" to skip in .minigraph.hcl.', self.unfolded(files))
+
+    def test_on_a_row_says_which_arguments_to_remove(self):
+        told = " ".join(self.compared(block("acme_volume.a", 'name = "«a¦b»"')).out.split())
+        self.assertIn('remove from "updates" each argument that forces a replacement', told)
+
+
+class WithAPlan(Committed, Specs):
+
+    def test_a_value_that_only_the_plan_has_is_hidden_but_not_called_sensitive(self):
+        for lines, words in (([], "another value"), (["sensitive = true"], "another sensitive value")):
+            self.root(block('variable "town"', 'default = "north"', *lines)
+                      + block("local_file.a", 'filename = "${var.town}.txt"', 'content = "x"'))
+            self.git("init -q")
+            self.done("apply")
+            self.done("plan", "-var=town=south", "-out=p")
+            told = self.told("review", "-plan=p")
+            self.assertIn(f"filename: {words}, from var.town", told)
+            self.assertNotIn("south", told)
+
+    def test_that_confirms_an_accepted_risk_the_report_says_so(self):
+        old, new = (block('variable "x"') + "%s" + block("aws_s3_bucket.a", f"bucket = {name}") for name in ('"a"', "var.x"))
+        self.commit({"main.tf": old % ""})
+        self.root(new % "")
+        comment = re.search("# minigraph:ignore.*", self.told("review", "-since=HEAD"))[0].replace("REASON", "Same name.")
+        self.root(new % f"{comment}\n")
+        self.assertEqual(0, self.run_main("review", "-since=HEAD", "-fail-on=risk").status)
+        self.show_json(new, [planned("aws_s3_bucket.a", "delete create", {"bucket": "a"}, {"bucket": "b"}, "aws",
+                                     replace_paths=[["bucket"]])], {}, variables={"x": {"value": "b"}})
+        found = json.loads(self.run_main("review", "-since=HEAD", "-plan=p", "-json").out)
+        self.assertRegex(found["findings"][0]["remark"], "accepts only a risk. A plan has confirmed that risk")
+
+
+class ASuppressedFindingOfAUnit(Specs):
+
+    def test_names_the_unit(self):
+        self.files({".minigraph.hcl": 'rule "between-stacks" { enabled = false }', "live/app/main.tf": block("aws_vpc.a"),
+                    "base/terragrunt.hcl": "", "base/main.tf": block("aws_vpc.a"),
+                    "live/app/terragrunt.hcl": 'dependency "base" { config_path = "../typo" }'})
+        self.assertRegex(self.told("review"), r"between-stacks: \S*live/app\n")

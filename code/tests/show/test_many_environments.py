@@ -141,5 +141,5 @@ class WhatIsNotChecked(Reading):
 
     def test_the_advice_on_a_row_speaks_only_of_fields_that_it_has(self):
         self.change({"app/main.tf": block("awscc_s3_bucket.a", 'bucket_name = "«a¦b»"')})
-        self.assertIn('later changes. Keep after "updates" only the arguments that its documentation lets change in place. For',
-                      self.text())
+        self.assertIn('later changes. Look up the arguments in the provider\'s documentation, and remove from "updates" each'
+                      " argument that forces a replacement. For", self.text())

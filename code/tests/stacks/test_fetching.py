@@ -241,16 +241,16 @@ class ExactlyWhatWasAskedFor(WithLibrary):
     def test_nothing_tells_what_was_applied_from_a_branch_that_is_replaced(self):
         for tag, changes in (("v2.0.0", []), ("v1.0.0", [False])):
             _, reasons, _ = self.got(call(f"{self.url}//store?ref=«trunk¦{tag}»"))
-            self.assertIn("Nothing tells what was applied from", reasons[0])
+            self.assertIn("Nothing tells which version of", reasons[0])
             self.assertEqual(changes, [each["sure"] for each in self.document["changes"]])
 
     def test_the_same_holds_if_the_module_becomes_a_local_one(self):
         texts = {"main.tf": call(f"«{self.url}//store?ref=trunk¦./m»"), "m/main.tf": f"«¦{bucket('x-')}»"}
-        self.assertIn("Nothing tells what was applied from", self.got(texts)[1][0])
+        self.assertIn("Nothing tells which version of", self.got(texts)[1][0])
 
     def test_the_same_holds_for_the_source_of_a_unit(self):
         unit = block("terraform", f'source = "{self.url}//store?ref=«trunk¦v2.0.0»"')
-        self.assertIn("Nothing tells what was applied from", self.got({"terragrunt.hcl": unit})[1][0])
+        self.assertIn("Nothing tells which version of", self.got({"terragrunt.hcl": unit})[1][0])
 
     def test_a_branch_that_stays_raises_no_doubt(self):
         self.assertEqual(([f"replace {BUCKET}"], []), self.got(call(f"{self.url}//store?ref=trunk", 'name = "«a¦b»"'))[:2])
@@ -350,7 +350,7 @@ class FromARegistry(WithLibrary):
     def test_a_range_that_gives_way_to_another_source_is_open(self):
         old = call("modules.example.com/acme/store/aws", 'version = ">= 1.0"')
         new = call(f"{self.url}//store?ref=v2.0.0")
-        self.assertIn("Nothing tells what was applied from", self.got(f"«{old}¦{new}»")[1][0])
+        self.assertIn("Nothing tells which version of", self.got(f"«{old}¦{new}»")[1][0])
 
     def test_a_unit_may_name_it(self):
         unit = block("terraform", 'source = "tfr://modules.example.com/acme/store/aws?version=«1¦2».0.0"')
