@@ -7,7 +7,7 @@
        they name it or count it. Neither the paste nor the list of changes counts as naming.
     2. If a cause says to undo its edits, and the lines that it names are undone, its losses are gone.
        That is tried again with an unused local value added to each edited file, which no cause may name.
-    3. Outside its folds, a comment that stops names each machine, block and removed stack that it would name if all were accepted.
+    3. Outside its folds, a comment that stops names each machine, block and removed stack that it would name as a pass.
 
 A WORD chooses the baselines that have it in their path.
 """
