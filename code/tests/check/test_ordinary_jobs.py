@@ -83,7 +83,7 @@ class WhenGitIgnoresAllTfvarsFiles(WhenTheJobFetchesItsTfvarsFiles):
 
 
 class WhenAReusableWorkflowIsCalledForEachEnvironment(Job, Committed):
-    """The comments of those two calls are specified in whole/test_action_comments.py."""
+    """The comments of those two calls are specified in action/test_action_comments.py."""
 
     def committed_files(self):
         calls = "".join(f"  {stage}:\n    uses: ./.github/workflows/plan.yml\n    with:\n      stage: {stage}\n"

@@ -1,4 +1,4 @@
-"""The specs of the program as a whole, and of its documents."""
+"""The specs of the program as a whole."""
 from spreading import spread  # which puts main.py and the tools on the path
 
 load_tests = spread(__name__)

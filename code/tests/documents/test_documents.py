@@ -1,6 +1,6 @@
 """README.md, code/README.md and outputs/ say what is true: their commands run in order, their links lead somewhere.
 
-    PYTHONPATH=code/tests python3 -m whole.test_documents --write     put present output and pictures in place
+    PYTHONPATH=code/tests python3 -m documents.test_documents --write     put present output and pictures in place
 
 The blocks of a document are one session in a shell, in a clone of its own whose pauses are short:
 
@@ -263,7 +263,7 @@ class CommandsAndOutput(unittest.TestCase):
     def test_every_picture_is_the_one_that_is_drawn_now(self) -> None:
         for path, arguments in PICTURES.items():
             self.assertEqual(path.read_text(encoding="utf-8"), drawn_anew(arguments),
-                             "run: PYTHONPATH=code/tests python3 -m whole.test_documents --write")
+                             "run: PYTHONPATH=code/tests python3 -m documents.test_documents --write")
 
     def test_every_screenshot_was_taken_of_what_is_printed_now(self) -> None:
         for name, page in pictures.pages(cases.program().command).items():
