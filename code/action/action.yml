@@ -1,8 +1,5 @@
 # A workflow that needs "push" on every branch can put github.event_name into the name of its job,
 # so that the two triggers report under different names. Only the pull_request job is then required.
-# Dependabot's pull requests have their own secrets, so a token for private modules goes there too.
-# Plans that pass between jobs should be named after their environment, as in prod.tfplan, because
-# download-artifact creates no folder when it downloads only one artifact.
 name: minigraph
 description: Check what a Terraform, OpenTofu or Terragrunt change destroys, and comment on it.
 inputs:

@@ -7,10 +7,8 @@ GitHub has no conditional edit, so a mark puts back the text that was read a mom
 That cannot overwrite a loss or a risk, since only a pass is ever edited into an old comment.
 But if several jobs end at the same moment, a mark can put an old report in place of a new pass.
 
-A pass is usually edited into the old comment, which notifies nobody. A change that touches no root
-module gets no new comment. The last line of a comment names its commit. A comment does not list
-every changed attribute, so it does not replace a step that posts the plan's diff. If the comment
-cannot be written, the step logs a warning, and still ends with the exit code of the check.
+The last line of a comment names its commit. If the comment cannot be written, the step logs a
+warning, and still ends with the exit code of the check.
 """
 from __future__ import annotations
 
