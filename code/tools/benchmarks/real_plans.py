@@ -2,8 +2,9 @@
 from __future__ import annotations
 
 import argparse
-import shutil
+import re
 import tempfile
+import zipfile
 from pathlib import Path
 
 from benchmarks.measuring import Cost, commit_all, measure, medians, minigraph_command, real_tool
@@ -29,6 +30,19 @@ def write_real_plan(tool: str, directory: Path) -> None:
     (directory / "log.txt").rename(directory / "json")
 
 
+def copy_plan(plan: Path, copy: Path, second: int) -> None:
+    """Copy a plan as if it was made in this second of an hour. The check refuses equal plans of the same second."""
+    def dated(data: bytes) -> bytes:
+        return re.sub(rb"(\d{4}-\d\d-\d\dT\d\d):\d\d:\d\dZ", rb"\1:%02d:%02dZ" % divmod(second, 60), data)
+
+    if not zipfile.is_zipfile(plan):
+        copy.write_bytes(dated(plan.read_bytes()))
+        return
+    with zipfile.ZipFile(plan) as old, zipfile.ZipFile(copy, "w") as new:
+        for member in old.infolist():
+            new.writestr(member, dated(old.read(member)))
+
+
 def costs_of_plans(holder: Path, count: int, runs: int) -> dict[str, Cost]:
     """Return what the check of some edited stacks takes: offline, with all plans, and for one plan alone."""
     top = holder / f"repository-{count}"
@@ -43,7 +57,7 @@ def costs_of_plans(holder: Path, count: int, runs: int) -> dict[str, Cost]:
         plans = holder / f"{form}-{count}"
         for at in range(count):
             (plans / f"s{at}").mkdir(parents=True)
-            shutil.copy(holder / form, plans / f"s{at}")
+            copy_plan(holder / form, plans / f"s{at}" / form, at)
         commands[form] = [*commands["offline"], f"-plan={plans}"]
         commands[f"one {form}"] = [*minigraph_command(top / "s0", "review -json"), f"-plan={holder / form}"]
 
