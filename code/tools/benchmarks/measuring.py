@@ -93,7 +93,8 @@ def medians(costs: list[dict[str, Cost]]) -> dict[str, Cost]:
 
 def fastest(command: Sequence[str], directory: Path, runs: int) -> float:
     """Return the least processor time of several runs: a busy machine does not change it much."""
-    return min(measure(command, directory, allowed=(0, 2)).processor for _ in range(runs))
+    allowed = (0, 2) if "review" in command else (0,)  # 2 means findings there, but an error of "why"
+    return min(measure(command, directory, allowed).processor for _ in range(runs))
 
 
 def commit_all(directory: Path) -> None:
