@@ -18,7 +18,8 @@ The head says what the check must answer. `verdict` and `at risk` always count. 
 `options` are added to `review -since=HEAD`. In the files, «OLD¦NEW» marks an edit, a file without
 text is not there, and "-> TARGET" is a link. Either side of an edit may be empty, or span lines.
 
-Below the files stands what each stage has produced. --accept rewrites that part, and never the head.
+Below the files stands what each stage has produced, and in the folder `reports` the pull request comment too.
+--accept rewrites that part, and never the head.
 It refuses another fingerprint until its rule has a higher fingerprint_version.
 It also refuses a report that prints a file and a line which neither revision has.
 """
@@ -214,6 +215,9 @@ def faults_of(path: Path, accept: bool = False) -> str:
     case = parse_case(path.read_text(encoding="utf-8"))
     with repository_of(case):
         facts, recorded = run_check(case.options)
+        if path.parent.name == "reports":
+            _, in_markdown = run_check([*case.options, "-format=markdown"])
+            recorded += "## comment" + in_markdown.partition("## report")[2]
     faults = [f"{path}: {key} must be {lines}, but is {facts.get(key)}\n"
               for key, lines in case.expected.items() if facts.get(key) != lines]
     faults += [f"{path}: neither revision has the line {place}\n" for place in absent_places(case, recorded)]
