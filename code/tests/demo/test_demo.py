@@ -11,7 +11,7 @@ import unittest
 from typing import Any, Iterator
 
 import cases
-from lesson import files
+from tutorial.lesson import files
 from support import CODE, FIXTURES, run, temporary_directory, write
 
 TOOL = shutil.which("tofu") or shutil.which("terraform")

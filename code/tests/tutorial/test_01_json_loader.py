@@ -1,10 +1,10 @@
 """Stage 1: the *.tf.json files of a directory become one configuration.
 
-Read load_config() in main.py next, then parse_resource().
+Read next, in outputs/docs/source.md: read_json() and load_config().
 """
 import unittest
 
-from support import InStack, config, unwrapped, write
+from lesson import InStack, config, unwrapped, write
 
 
 class Loading(unittest.TestCase):

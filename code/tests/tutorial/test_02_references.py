@@ -1,10 +1,11 @@
 """Stage 2: every reference is an edge, from a block to what it needs.
 
-Read template_parts() in main.py next, then reference_target(), config_graph() and resource_graph().
+Read next, in outputs/docs/source.md: template_parts(), argument_uses(), reference_target(), edges_of(), needs_of(),
+config_graph() and resource_graph().
 """
 import unittest
 
-from support import InStack, config, main
+from lesson import InStack, config, main
 
 
 class Templates(unittest.TestCase):

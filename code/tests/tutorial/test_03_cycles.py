@@ -1,8 +1,9 @@
 """Stage 3: a graph with a cycle has no order, so the engine names the cycle and stops.
 
-deps("a>b c, b>d") is the graph in which a needs b and c, and b needs d. Read find_cycle() in main.py next.
+deps("a>b c, b>d") is the graph in which a needs b and c, and b needs d.
+Read next, in outputs/docs/source.md: find_cycle().
 """
-from support import InStack, deps, main
+from lesson import InStack, deps, main
 
 
 class Cycles(InStack):

@@ -1,10 +1,10 @@
 """Stage 4: the graph is sorted into waves, and drawn in the DOT language of Graphviz.
 
-Read waves() in main.py next, then critical_path(), transitive_reduction() and render_dot().
+Read next, in outputs/docs/source.md: waves(), critical_path(), transitive_reduction() and render_dot().
 """
 import unittest
 
-from support import deps, main
+from lesson import deps, main
 
 
 class Waves(unittest.TestCase):

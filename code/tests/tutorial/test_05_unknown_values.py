@@ -1,6 +1,6 @@
 """Stage 5: the plan computes what it can. What only an apply can tell is "(known after apply)".
 
-Read plan_resource() in main.py next, then with_unknown_computed() and the class Evaluator.
+Read next, in outputs/docs/source.md: with_unknown_computed(), plan_resource(), plan_object(), plan_nodes() and make_plan().
 """
 from lesson import Lesson
 

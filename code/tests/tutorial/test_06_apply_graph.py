@@ -1,11 +1,10 @@
 """Stage 6: the plan becomes a second graph, whose nodes are steps that create, update or destroy.
 
-Read apply_graph() in main.py next, then effective_cbd().
+Read next, in outputs/docs/source.md: effective_cbd(), steps_of() and apply_graph().
 """
 from unittest import mock
 
-from lesson import Lesson
-from support import main, unwrapped, write
+from lesson import Lesson, main, unwrapped, write
 
 
 class Steps(Lesson):

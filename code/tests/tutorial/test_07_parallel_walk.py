@@ -1,11 +1,13 @@
 """Stage 7: a pool of threads visits each node as soon as all that it needs is done.
 
-Read walk() in main.py next. It takes a graph, a function that visits one node, and the number of workers.
+The walk takes a graph, a function that visits one node, and the number of workers.
+Read next, in outputs/docs/source.md: walk(), Apply.run(), Apply.prepare(), Apply.work(), Apply.finish(),
+LocalFile.create() and carry_out().
 """
 import threading
 import unittest
 
-from support import deps, main
+from lesson import deps, main
 
 
 class Order(unittest.TestCase):

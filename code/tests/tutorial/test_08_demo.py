@@ -1,6 +1,6 @@
 """The stages together: the commands of outputs/docs/tutorial.md on fixtures/demo/main.tf.json.
 
-Keep that file open beside this one. Read make_plan() in main.py next, then the class Apply.
+Keep that file open beside this one.
 """
 import re
 

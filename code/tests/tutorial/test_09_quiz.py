@@ -2,8 +2,7 @@
 
 Some use the native syntax of main.tf. read_native() in main.py reads it into the same form as JSON.
 """
-from lesson import Lesson, block, sleepless, started
-from support import write
+from lesson import Lesson, block, sleepless, started, write
 
 
 class Question1(Lesson):

@@ -1,6 +1,5 @@
 """Three exercises that extend the engine. main.py has solved them, and these specs say what a solution must do."""
-from lesson import Lesson, files, started
-from support import failing, unwrapped
+from lesson import Lesson, failing, files, started, unwrapped
 
 
 class Exercise1PreventDestroy(Lesson):

@@ -3,7 +3,7 @@
 
 It needs chromium, an emoji font, playwright and markdown-it-py.
 
-Each picture holds a hash of the answer that it shows, so a spec notices when it is out of date.
+Each picture holds a hash of the answer that it shows, so --check can name those that are out of date, without a browser.
 """
 from __future__ import annotations
 
@@ -20,6 +20,8 @@ from typing import NamedTuple, Sequence
 
 CODE = Path(__file__).resolve().parents[2]
 FIXTURES = CODE / "tests" / "fixtures"
+IMAGES = CODE.parent / "outputs" / "docs" / "images"
+PROGRAM = [sys.executable, str(CODE / "main.py")]
 FLAGS = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"]
 # It looks roughly like a comment on a pull request.
 COMMENT = """<!doctype html><meta charset="utf-8"><style>
@@ -76,20 +78,28 @@ def stamped(png: bytes, stamp: bytes) -> bytes:
     return png[:33] + struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) + png[33:]
 
 
-def main() -> None:
+def stale_screenshots(program: Sequence[str]) -> str:
+    """Return a line for each screenshot that was taken of another answer than the present one."""
+    return "".join(f"outputs/docs/images/{name} is out of date. CI needs a new one: python3 code/tools/front_ends/pictures.py\n"
+                   for name, shown in pages(program).items() if stamp_of(shown) not in (IMAGES / name).read_bytes()[:200])
+
+
+def take_screenshots() -> None:
     """Take each screenshot."""
     from markdown_it import MarkdownIt
     from playwright.sync_api import sync_playwright
     with sync_playwright() as driver, tempfile.TemporaryDirectory() as scratch:
         browser = driver.chromium.launch(executable_path=shutil.which("chromium"), args=FLAGS)
-        for name, shown in pages([sys.executable, str(CODE / "main.py")]).items():
+        for name, shown in pages(PROGRAM).items():
             file = Path(scratch, "page.html")
             file.write_text(shown.text if shown.height else COMMENT.replace(
                 "BODY", MarkdownIt().enable("table").render(shown.text)), encoding="utf-8")
             page = browser.new_page(viewport={"width": shown.width, "height": shown.height or 100})
             page.goto(f"{file.as_uri()}#{shown.chosen}")
-            (CODE.parent / "outputs/docs/images" / name).write_bytes(stamped(page.screenshot(full_page=True), stamp_of(shown)))
+            (IMAGES / name).write_bytes(stamped(page.screenshot(full_page=True), stamp_of(shown)))
 
 
 if __name__ == "__main__":
-    main()
+    if sys.argv[1:] == ["--check"]:
+        sys.exit(stale_screenshots(PROGRAM) or 0)
+    take_screenshots()

@@ -1,16 +1,18 @@
-"""What the specs in tutorial/ share: a directory to work in, readers of plans and logs, and sleeps that take no time."""
+"""What the specs in this folder share: a directory to work in, readers of plans and logs, and sleeps that take no time."""
 from __future__ import annotations
 
 import contextlib
 import os
 import re
 import shutil
+import sys
 import threading
 from pathlib import Path
 from typing import Any, Iterator
 from unittest import mock
 
-from support import FIXTURES, InStack, main
+sys.path.append(str(Path(__file__).resolve().parent.parent))  # so that the specs also run from this folder
+from support import FIXTURES, InStack, config, deps, failing, main, unwrapped, write  # noqa: E402, F401
 
 
 class Lesson(InStack):

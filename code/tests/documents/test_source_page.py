@@ -1,0 +1,66 @@
+"""outputs/docs/source.md shows the code that main.py has, in the one order in which a learner reads it."""
+from __future__ import annotations
+
+import functools
+import re
+import subprocess
+import sys
+import textwrap
+import unittest
+
+from support import CODE, main
+
+PAGE = CODE.parent / "outputs" / "docs" / "source.md"
+TUTORIAL = CODE / "tests" / "tutorial"
+COPY = re.compile(r"^```python (\S+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+
+
+@functools.cache
+def source() -> str:
+    return (CODE / "main.py").read_text(encoding="utf-8")
+
+
+def definition(name: str) -> str:
+    """Return the text of a function of main.py, or of a method such as "Apply.run", without decorators."""
+    owner, _, function = name.rpartition(".")
+    start = re.search(rf"(?m)^class {owner}\b", source()).end() if owner else 0
+    indent = "    " if owner else ""
+    found = re.compile(rf"(?m)^{indent}def {function}\(.*\n(?:\n*{indent} .*\n)+").search(source(), start)
+    return textwrap.dedent(found[0])
+
+
+def copied_anew() -> str:
+    """Return the page with the present code in each of its blocks."""
+    return COPY.sub(lambda block: f"```python {block[1]}\n{definition(block[1])}```", PAGE.read_text(encoding="utf-8"))
+
+
+class ThePage(unittest.TestCase):
+
+    maxDiff = None
+
+    def stages(self):
+        """Map each file of specs that the page links to the names that it shows in that stage."""
+        sections = PAGE.read_text(encoding="utf-8").split("\n## ")[1:]
+        return {re.search(r"test_\w+\.py", each)[0]: [name for name, _ in COPY.findall(each)] for each in sections}
+
+    def test_has_the_present_code(self):
+        self.assertEqual(copied_anew(), PAGE.read_text(encoding="utf-8"),
+                         "run: PYTHONPATH=code/tests python3 -m documents.test_documents --write")
+
+    def test_has_the_order_of_the_docstring_of_the_program(self):
+        self.assertEqual(re.findall(r"(?m)^  ([\w.]+) {2,}[A-Z]+ {2,}\S", main.__doc__), sum(self.stages().values(), []))
+
+    def test_has_the_order_of_the_heads_of_the_specs(self):
+        heads = {path.name: re.findall(r"([\w.]+)\(\)", path.read_text(encoding="utf-8").split('"""')[1])
+                 for path in sorted(TUTORIAL.glob("test_0[1-7]*.py"))}
+        self.assertEqual([*heads.items()], [*self.stages().items()])
+
+
+class TheSpecsOfTheTutorial(unittest.TestCase):
+
+    def test_run_wherever_a_learner_types_the_command(self):
+        for directory, words in ((TUTORIAL, "test_03_cycles"), (TUTORIAL, "discover -p test_03*"),
+                                 (CODE.parent, "discover -s code/tests/tutorial -p test_03*")):
+            command = [sys.executable, "-m", "unittest", *words.split()]
+            done = subprocess.run(command, cwd=directory, capture_output=True, text=True)
+            self.assertRegex(done.stderr, r"Ran 4 tests .*\n\nOK")
