@@ -165,8 +165,7 @@ class PastedRecipes(Committed):
                               env={**os.environ, **variables}, capture_output=True, text=True)
 
     def test_the_step_for_atlantis_leaves_a_plan_file_only_if_it_passes(self) -> None:
-        # Atlantis's default checkout lacks the history for -since. If ignore comments name an
-        # environment, the step needs -environment, which can be "$WORKSPACE" if the names agree.
+        # Atlantis's default checkout lacks the history for -since. Any -environment can be "$WORKSPACE" if the names agree.
         step = self.recipe("ci.md", "PLANFILE")["workflows"]["minigraph"]["plan"]["steps"][-1]["run"]
         self.files({"main.tf": 'resource "terraform_data" "a" {}'})
         self.done("plan", "-out=harmless")
