@@ -27,7 +27,7 @@ from benchmarks.engine import bench_against, bench_commands
 from benchmarks.large_stacks import bench_blocks, bench_edits, bench_platform, bench_values
 from benchmarks.layout import bench_layout
 from benchmarks.many_stacks import bench_declared, bench_lookups, bench_repositories
-from benchmarks.measuring import TINY_SIZES
+from benchmarks.measuring import TINY_STACK
 from benchmarks.module_instances import bench_modules
 from benchmarks.questions import bench_joins, bench_questions
 from benchmarks.real_plans import bench_plans
@@ -64,7 +64,7 @@ def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
     if unknown:
         parser.error(f"no shape is named {', '.join(unknown)}; there are {', '.join(SHAPES)}")
     if options.tiny:
-        options.sizes, options.shapes, options.terraform_limit = list(TINY_SIZES), ["random"], TINY_SIZES[0]
+        options.sizes, options.shapes = [TINY_STACK], ["random"]
         options.runs = options.terraform_runs = 1
     return options
 

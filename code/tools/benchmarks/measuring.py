@@ -16,7 +16,8 @@ from typing import NamedTuple, Optional, Sequence
 CODE = Path(__file__).resolve().parents[2]
 MAIN = CODE / "main.py"
 GROWTH = 13.0  # every shape, for ten times the resources
-TINY_SIZES = (20, 40)  # one service in modules has 20 instances
+TINY_SIZES = (2, 10)  # for the parts that measure growth
+TINY_STACK = 20  # resources; one service in modules has so many
 
 
 class Cost(NamedTuple):

@@ -6,7 +6,7 @@ import json
 import tempfile
 from pathlib import Path
 
-from benchmarks.measuring import TINY_SIZES, fastest, measure, minigraph_command, two_sizes
+from benchmarks.measuring import TINY_STACK, fastest, measure, minigraph_command, two_sizes
 from benchmarks.tables import print_table
 
 SERVICE = """
@@ -89,7 +89,7 @@ def bench_questions(options: argparse.Namespace) -> list[str]:
         directory = Path(name)
         start = fastest(minigraph_command(directory, "-version"), directory, 1 if options.tiny else 7)
         for command, size, limit in QUESTIONS:
-            size = TINY_SIZES[0] if options.tiny else size
+            size = TINY_STACK if options.tiny else size
             for write in (write_services, write_plan, write_log):
                 write(directory, size)
             took = fastest(minigraph_command(directory, command), directory, options.runs) - start
