@@ -151,6 +151,11 @@ class AValueThatWipes(Updates):
 
 class TheReport(Updates):
 
+    def test_advises_alter_table_only_for_a_column(self):
+        for kind, part, is_advised in (("snowflake_table", 'column { name = "a" }', True),
+                                       ("google_bigtable_table", 'column_family { family = "a" }', False)):
+            self.assertEqual(is_advised, "ALTER TABLE" in " ".join(self.compared(block(f"{kind}.a", f"«{part}¦»")).out.split()))
+
     def test_says_that_a_plan_hides_the_loss_and_does_not_advise_to_trust_one(self):
         self.root(block("aws_db_instance.a", "backup_retention_period = 0"))
         self.plan([planned("aws_db_instance.a", "update", {"backup_retention_period": 7}, {"backup_retention_period": 0})])
