@@ -86,6 +86,14 @@ class AKeyOfAnOutput(Edited):
             self.assertEqual(is_reached, "aws_s3_bucket" in self.run_main("diff", "old", "new").out)
 
 
+class ContainsOfNull(Edited):
+
+    def test_is_not_taken_for_an_error_since_that_depends_on_the_version(self):
+        text = block("locals", 'tier = «"gold"¦tostring(null)»') + block(
+            "aws_s3_bucket.a", 'count = try(contains(["gold"], local.tier), true) ? 1 : 0')
+        self.assertEqual("risk", self.answer(text)["verdict"])
+
+
 class ALogMetricFilter(Edited):
 
     def test_is_not_held_by_an_alarm_which_only_stores_a_name(self):

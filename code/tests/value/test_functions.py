@@ -288,7 +288,7 @@ class Lists(Values):
                 contains([1, 2], 2)]
                 ->  [true,false,false,true,true]
             contains("a", "a")  ->  error
-            contains([1], null)  ->  error
+            contains([1], null)  ->  open
             [alltrue([]), alltrue([true, "false"]), anytrue([]), anytrue([false, "true"])]
                 ->  [true,false,false,true]
             [length({ a = 1 }), length([])]  ->  [1,0]
