@@ -52,7 +52,15 @@ class AnEmptyOverride(Edited):
 
     def test_but_a_blank_counts_and_a_number_becomes_a_text(self):
         self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", default='" "'))
-        self.assertEqual("risk", self.with_name("coalesce(local.own, var.x)", kind="number"))
+        for kind in ("number", "any"):
+            text = block('variable "x"', f"type = {kind}") + block(
+                "aws_s3_bucket.a", 'count = «var.x¦coalesce("", var.x)» == 1 ? 1 : 0')
+            self.assertEqual("risk", self.answer(text)["verdict"], kind)
+
+    def test_which_does_not_matter_in_a_template_or_a_typed_argument(self):
+        self.assertEqual("pass", self.with_name("coalesce(local.own, var.x)", kind="any"))
+        self.assertEqual("pass", self.answer(block("data.x_y.a") + bucket(
+            '"a-${«data.x_y.a.n¦coalesce("", data.x_y.a.n)»}"'))["verdict"])
 
 
 class AKeyOfAnOutput(Edited):
