@@ -87,6 +87,12 @@ class AKeyOfAnOutput(Edited):
                         "length(SITE)", 'merge({ k = "x" }, SITE).k', "SITE[terraform.workspace]", 'can(SITE.k) ? "a" : "b"'):
                 self.assertEqual("risk", self.with_use(keys, use), (keys, use))
 
+    def test_that_goes_may_fail_a_reader_that_names_it_also_in_a_condition_or_an_unused_local_value(self):
+        for use in ('SITE.kept\ntags = { a = true ? SITE.k : "" }', 'SITE.kept\ntags = { a = lookup(SITE, "k") }',
+                    "SITE.kept\n}\nlocals {\nk = SITE.k"):
+            self.assertEqual("risk", self.with_use('«k = "b"¦»', use), use)
+        self.assertEqual("pass", self.with_use('«k = "b"¦»', "local.site.kept\n}\nlocals {\nsite = SITE"))
+
     def test_a_missing_module_counts_only_if_the_output_depends_on_it(self):
         call = block('module "m"', 'source = "acme/vpc/aws"', 'name = "«a¦b»"')
         for keys, is_reached in (('k = "«b¦c»"', False), ('k = "«b¦c»", id = module.m.id', True)):
