@@ -70,11 +70,16 @@ class AnArgumentThatAMajorUpgradeRenames(Stops):
 
     def test_is_no_sure_loss(self):
         self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"'))
-        self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"', '«¦account = { id = "1" }»'))
+        self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"', '«account_id = "1"¦account = { id = "1" }»'))
 
     def test_but_another_value_is_and_so_is_another_argument_within_one_version(self):
         self.assertEqual("fail", self.verdict("«4.52¦5.8».0", '«zone = "a.example"¦name = "b.example"»'))
         self.assertEqual("fail", self.verdict("5.«7¦8».0", '«zone¦name» = "a.example"'))
+
+    def test_two_switches_with_the_same_value_are_no_rename(self):
+        text = block("terraform", block("required_providers", 'aws = { version = "~> «5¦6».0" }')) + block(
+            "aws_db_instance.a", "«publicly_accessible¦storage_encrypted» = true")
+        self.assertEqual("fail", self.answer(text)["verdict"])
 
 
 class Advice(Stops):
