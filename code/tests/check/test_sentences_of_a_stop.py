@@ -61,6 +61,10 @@ class ASourceWithoutAFolder(Stops):
         self.assertEqual(("risk", []), (found["verdict"], found["findings"]))
         self.assertIn("does not exist in the old revision", found["not_compared"][0]["reason"])
 
+    def test_but_for_a_cycle_that_it_adds_to_the_module(self):
+        cycle = block("aws_vpc.a", "«¦tags = aws_vpc.b.tags»") + block("aws_vpc.b", "tags = aws_vpc.a.tags")
+        self.assertEqual("loop", self.rules(self.unit("../«gone¦modules»/a", cycle)))
+
 
 class AnArgumentThatAMajorUpgradeRenames(Stops):
 
