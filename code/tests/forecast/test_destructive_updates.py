@@ -37,6 +37,8 @@ class APartThatGoes(Updates):
             azurerm_managed_redis; «¦default_database {}»  ->  pass
             google_bigtable_table; column_family { family = "«a¦b»" }  ->  drops column_family "a"
             google_bigtable_table; column_family { family = "a" }; «¦column_family { family = "b" }»  ->  pass
+            google_bigtable_table; dynamic "column_family" {; for_each = var.x; content { family = column_family.key }; };
+                «¦column_family { family = "b" }»  ->  pass
             google_data_catalog_tag_template; fields { field_id = "a" }; «fields { field_id = "b" }¦»  ->  drops field "b"
             google_data_catalog_tag_template; fields { field_id = "a" }; «¦fields { field_id = "b" }»  ->  pass
             launchdarkly_project; environments { key = "a" }; «environments { key = "b" }¦»  ->  drops environment "b"
@@ -67,6 +69,10 @@ class AColumnOfBigQuery(Updates):
     def test_is_lost_without_a_plan_too(self):
         self.assertEqual('drops column "b"', self.loss(
             'google_bigquery_table; schema = jsonencode([{ name = "a" }«, { name = "b" }¦»])'))
+
+    def test_is_not_named_if_the_schema_is_sensitive(self):
+        self.assertEqual("drops a column", self.loss(
+            'google_bigquery_table; schema = sensitive(jsonencode([{ name = "a" }«, { name = "b" }¦»]))'))
 
     def test_of_a_view_holds_nothing(self):
         self.assertEqual("pass", self.with_plan("ab", "a", view=[{"query": "select 1"}]))
@@ -136,6 +142,11 @@ class AValueThatWipes(Updates):
             hcloud_server; «backups = true¦»  ->  deletes its backups as backups changes
             hcloud_server; «¦backups = true»  ->  pass""", self.loss)
 
+    def test_it_does_not_hide_that_another_edit_may_replace_the_object(self):
+        found = self.answer(block('variable "x"') + block(
+            "aws_db_instance.a", "backup_retention_period = «7¦0»", 'kms_key_id = «"a"¦var.x»'))
+        self.assertEqual({"destructive-update", "possible-loss"}, {each["kind"] for each in found["not_compared"]})
+
     def test_a_real_plan_does_not_clear_it(self):
         for days, told in ((0, "deletes its backups as backup_retention_period changes"), (1, "pass")):
             self.plan([planned("aws_db_instance.a", "update", {"backup_retention_period": 7}, {"backup_retention_period": days})])
@@ -161,7 +172,7 @@ class TheReport(Updates):
         self.plan([planned("aws_db_instance.a", "update", {"backup_retention_period": 7}, {"backup_retention_period": 0})])
         for form in ([], ["-format=markdown"]):
             told = " ".join(self.told("review", "-plan=p", "-fail-on=risk", *form).split())
-            self.assertIn("A real plan shows only an update", told)
+            self.assertIn("a real plan shows only an update", told)
             self.assertIn("Accept the update only if you do not need what it deletes", told)
             self.assertNotIn("a real plan loses nothing", told)
 
