@@ -74,7 +74,8 @@ class AnArgumentThatAMajorUpgradeRenames(Stops):
 
     def test_is_no_sure_loss(self):
         self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"'))
-        self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"', '«account_id = "1"¦account = { id = "1" }»'))
+        account = '«account_id = "1"¦account = { id = "1" }»'
+        self.assertEqual("risk", self.verdict("«4.52¦5.8».0", '«zone¦name» = "a.example"', account))
 
     def test_but_another_value_is_and_so_is_another_argument_within_one_version(self):
         self.assertEqual("fail", self.verdict("«4.52¦5.8».0", '«zone = "a.example"¦name = "b.example"»'))
