@@ -41,6 +41,17 @@ def in_jobs(case: Case, stack: str, draw: Random) -> Iterator[str]:
     yield from differences(f"while {merged} is merged", expected, ask(*COMMITTED, "-since=main...", *case.options))
 
 
+def depends_on_folder(risk: main.NotCompared) -> bool:
+    """Return whether the fingerprint of a risk may change with the folder of the check, as limits.md says.
+
+    1. It belongs to no stack.
+    2. It is about a tfvars file of the stack in that folder.
+    3. It asks whether that folder is a stack, which running the check there declares.
+    """
+    is_about_file = risk.kind is main.OpenKind.STATE and ".tfvars" in risk.address
+    return risk.stack == "." or risk.stack == "terraform" and (is_about_file or risk.kind is main.OpenKind.POSSIBLE_RUN)
+
+
 def broken(case: Case, draw: Random) -> Iterator[str]:
     """Try the jobs on a case whose first stack has a variable for a password."""
     with repository_of(case):
@@ -54,8 +65,7 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
             # A fingerprint holds the path of its stack, so those of the moved case are other ones.
             yield from differences("below terraform/", at_root._replace(text=""), from_root._replace(text=""))
             from_folder = ask("-chdir=terraform", *CHECK)
-            # That of a risk which belongs to no stack holds the folder of the check, as limits.md says.
-            if from_root.records and any(each.stack == "." for each in from_root.records.not_compared):
+            if from_root.records and any(map(depends_on_folder, from_root.records.not_compared)):
                 from_folder = from_folder._replace(text=from_root.text)
             yield from differences("when it is run in terraform/", from_root, from_folder)
     more = {Path(stack, "zz_password.tf").as_posix(): PASSWORD} if stack else {}
