@@ -6,7 +6,7 @@ import re
 import subprocess
 
 from check.test_plans_as_evidence import LOWER, VARIABLES, Planning, shown
-from check.test_what_a_plan_speaks_for import NAME, backend
+from check.test_what_a_plan_speaks_for import NAME, VALUES, backend
 from native import ROOT_MODULE, block
 from support import unwrapped
 
@@ -180,6 +180,53 @@ class AnUntrackedTfvarsFileIsAnEnvironmentOnlyIfItShowsOne(InAJob):
         self.assertEqual("acme globex", self.environments({"globex.tfvars": 'owner = "g"', "acme.tfvars": 'owner = "a"'}))
         self.assertEqual("acme/a globex/a", self.environments({"globex/a.tfvars": 'owner = "g"'},
                                                               committed={"app/acme/a.tfvars": 'owner = "a"'}))
+
+
+class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
+
+    def report(self, name, written, variable="size", files=()):
+        self.setUp()
+        self.edit(name, block(f'variable "{variable}"', 'default = "a"'), files=dict(files))
+        return self.job(written)
+
+    def test_a_literal_in_its_place_is_a_risk_that_names_the_file_and_no_value(self):
+        told = self.report('«var.size¦"a"»', {"app/globex.tfvars": 'size = "hunter22"'})
+        self.assertIn("may lose data", told)
+        self.assertIn("if app/globex.tfvars sets var.size", told)
+        self.assertNotIn("hunter22", told)
+
+    def test_so_is_its_first_use(self):
+        told = self.report('«"a"¦var.size»', {"app/vars/live.tfvars.json": '{"size": "b"}'})
+        self.assertIn("may lose data", told)
+
+    def test_the_file_outranks_a_committed_one(self):
+        told = self.report('«var.size¦"c"»', {"globex.tfvars": 'size = "b"'}, files={"app/terraform.tfvars": 'size = "c"'})
+        self.assertIn("may lose data", told)
+
+    def test_the_name_of_a_password_proves_nothing(self):
+        told = self.report('«var.token¦"a"»', {"app/secrets.tfvars": 'token = "b"'}, variable="token")
+        self.assertIn("may lose data", told)
+
+    def test_the_file_of_another_stack_or_another_variable_changes_nothing(self):
+        for written in ({"other/globex.tfvars": 'size = "b"'}, {"app/globex.tfvars": 'color = "b"'}):
+            told = self.report('«var.size¦"a"»', written, files={"other/main.tf": ROOT_MODULE + block("aws_vpc.a")})
+            self.assertIn("This change passes", told)
+
+    def test_a_plan_settles_that_only_if_it_has_the_value_of_the_file(self):
+        for owner, verdict in (("acme", "This change passes"), ("globex", "may lose data")):
+            self.setUp()
+            stack = backend("a") + VARIABLES + block("aws_s3_bucket.a", 'bucket = "${«var.owner¦"acme"»}-${var.stage}"')
+            self.edit(files={"app/main.tf": stack, **VALUES})
+            plan = shown("one", bucket={"references": ["var.stage"]})
+            self.assertIn(verdict, self.job({"app/ci.tfvars": f'owner = "{owner}"', "a.json": plan}, "-plan=."), owner)
+
+    def fingerprints(self, name, written):
+        return {*re.findall(r"stakes=[\w:,]+", self.report(name, written))}
+
+    def test_a_loss_gets_another_fingerprint_only_if_the_variable_decides_it(self):
+        for name, count in (('"«a¦b»"\ntags = { size = var.size }', 1), ('"«a¦b»-${var.size}"', 2)):
+            found = self.fingerprints(name, {}) | self.fingerprints(name, {"app/secrets.tfvars": 'size = "b"'})
+            self.assertEqual(count, len(found), name)
 
 
 class AnUnfinishedMergeIsCheckedAsItWouldBeCommitted(Planning):
