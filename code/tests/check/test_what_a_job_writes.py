@@ -212,6 +212,10 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
             told = self.report('«var.size¦"a"»', written, files={"other/main.tf": ROOT_MODULE + block("aws_vpc.a")})
             self.assertIn("This change passes", told)
 
+    def test_nor_does_an_example_or_a_file_of_a_downloaded_module(self):
+        for name in ("app/example.tfvars", "app/.terraform/modules/m/live.tfvars", "app/examples/live.tfvars"):
+            self.assertIn("This change passes", self.report('«var.size¦"a"»', {name: 'size = "b"'}), name)
+
     def test_a_plan_settles_that_only_if_it_has_the_value_of_the_file(self):
         for owner, verdict in (("acme", "This change passes"), ("globex", "may lose data")):
             self.setUp()
@@ -227,6 +231,29 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         for name, count in (('"«a¦b»"\ntags = { size = var.size }', 1), ('"«a¦b»-${var.size}"', 2)):
             found = self.fingerprints(name, {}) | self.fingerprints(name, {"app/secrets.tfvars": 'size = "b"'})
             self.assertEqual(count, len(found), name)
+
+
+class AnEditOfAFileThatAnUnreadTfvarsFileChoosesIsARisk(InAJob):
+
+    def report(self, path, default, written, files=()):
+        self.setUp()
+        files = {"app/a.txt": "a", "app/names/live.txt": "«b¦c»", **dict(files)}
+        self.edit(f"file({path})", block('variable "choice"', f"default = {default}"), files)
+        return self.job({"app/globex.tfvars": f"choice = {written}"})
+
+    def test_by_its_whole_path(self):
+        self.assertIn('"verdict": "risk"', self.report("var.choice", '"a.txt"', '"names/live.txt"'))
+
+    def test_by_an_element_of_a_list(self):
+        self.assertIn('"verdict": "risk"', self.report('"${var.choice[0]}.txt"', '["a"]', '["names/live"]'))
+
+    def test_beside_the_environments_of_another_folder(self):
+        files = {"app/envs/dev.tfvars": 'choice = "dev"', "app/names/dev.txt": "d"}
+        self.assertIn('"verdict": "risk"', self.report('"names/${var.choice}.txt"', '"dev"', '"live"', files))
+
+    def test_but_not_if_it_chooses_another_file(self):
+        self.assertIn("This change passes", self.report("var.choice", '"a.txt"', '"key.pem"'))
+        self.assertIn("This change passes", self.report("var.choice[0]", '["a.txt"]', '["key.pem"]'))
 
 
 class AnUnfinishedMergeIsCheckedAsItWouldBeCommitted(Planning):
