@@ -2,8 +2,10 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import re
 import subprocess
+from unittest import mock
 
 from check.test_plans_as_evidence import LOWER, VARIABLES, Planning, shown
 from check.test_what_a_plan_speaks_for import NAME, VALUES, backend
@@ -216,13 +218,28 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         for name in ("app/example.tfvars", "app/.terraform/modules/m/live.tfvars", "app/examples/live.tfvars"):
             self.assertIn("This change passes", self.report('«var.size¦"a"»', {name: 'size = "b"'}), name)
 
+    def test_nor_does_a_file_that_has_the_value_of_the_run(self):
+        for name, default, written in (('«"a"¦var.size»', '"a"', '"a"'), ('«"a1"¦"a${var.size}"»', "1\ntype = number", '"1"')):
+            self.setUp()
+            self.edit(name, "«¦" + block('variable "size"', f"default = {default}") + "»", files={})
+            self.assertIn("This change passes", self.job({"app/secrets.tfvars": f"size = {written}"}), name)
+
+    def test_nor_does_any_file_once_the_environments_are_declared(self):
+        files = {".minigraph.hcl": block('environment "dev"', 'stacks = ["app"]')}
+        self.assertIn("This change passes", self.report('«var.size¦"a"»', {"app/globex.tfvars": 'size = "b"'}, files=files))
+
+    def test_the_file_outranks_the_shell(self):
+        with mock.patch.dict(os.environ, TF_VAR_size="a"):
+            self.edit('«var.size¦"a"»', block('variable "size"'), files={})
+            self.assertIn("may lose data", self.job({"app/globex.tfvars": 'size = "b"'}))
+
     def test_a_plan_settles_that_only_if_it_has_the_value_of_the_file(self):
-        for owner, verdict in (("acme", "This change passes"), ("globex", "may lose data")):
+        for owner, verdict in (('"acme"', "This change passes"), ('"globex"', "may lose data"), ("null", "may lose data")):
             self.setUp()
             stack = backend("a") + VARIABLES + block("aws_s3_bucket.a", 'bucket = "${«var.owner¦"acme"»}-${var.stage}"')
             self.edit(files={"app/main.tf": stack, **VALUES})
             plan = shown("one", bucket={"references": ["var.stage"]})
-            self.assertIn(verdict, self.job({"app/ci.tfvars": f'owner = "{owner}"', "a.json": plan}, "-plan=."), owner)
+            self.assertIn(verdict, self.job({"app/ci.tfvars": f"owner = {owner}", "a.json": plan}, "-plan=."), owner)
 
     def fingerprints(self, name, written):
         return {*re.findall(r"stakes=[\w:,]+", self.report(name, written))}
@@ -250,6 +267,10 @@ class AnEditOfAFileThatAnUnreadTfvarsFileChoosesIsARisk(InAJob):
     def test_beside_the_environments_of_another_folder(self):
         files = {"app/envs/dev.tfvars": 'choice = "dev"', "app/names/dev.txt": "d"}
         self.assertIn('"verdict": "risk"', self.report('"names/${var.choice}.txt"', '"dev"', '"live"', files))
+
+    def test_in_a_terragrunt_unit(self):
+        files = {"app/terragrunt.hcl": 'inputs = { choice = "a.txt" }'}
+        self.assertIn('"verdict": "risk"', self.report("var.choice", '"a.txt"', '"names/live.txt"', files))
 
     def test_but_not_if_it_chooses_another_file(self):
         self.assertIn("This change passes", self.report("var.choice", '"a.txt"', '"key.pem"'))
