@@ -249,6 +249,16 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
             found = self.fingerprints(name, {}) | self.fingerprints(name, {"app/secrets.tfvars": 'size = "b"'})
             self.assertEqual(count, len(found), name)
 
+    def test_nor_does_the_risk_of_another_trial_get_one(self):
+        more = block('variable "size"', "default = 1") + block('variable "token"', 'default = "a"')
+        more += block("aws_s3_bucket.b", 'bucket = var.size > 3 ? "«large¦big»" : "small"')
+        found = []
+        for written in ({}, {"app/secrets.tfvars": 'token = "b"'}):
+            self.setUp()
+            self.edit('"«a¦b»"\ntags = { token = var.token }', more, files={})
+            found.append({*re.findall(r"stakes=[\w:,]+", self.job(written))})
+        self.assertEqual([2, found[0]], [len(found[0]), found[1]])
+
 
 class AnEditOfAFileThatAnUnreadTfvarsFileChoosesIsARisk(InAJob):
 
