@@ -5,6 +5,7 @@ import json
 import os
 from unittest import mock
 
+from engine import Engine, output, thing
 from native import block
 from support import main
 from tables import Specs
@@ -150,3 +151,28 @@ class ALock(Specs):
             minigraph cannot lock the state file on Windows. These commands still work:
             validate, order, why, review, graph and timings.""")
             self.assertEqual("", self.done("state", "list"))
+
+
+class AnErrorAfterTheLastStepLosesNothing(Engine):
+
+    PET = block("random_pet.p")
+
+    def test_an_output_that_fails_is_reported_once(self):
+        self.root(self.PET + output("o", "tonumber(random_pet.p.id)") + output("good", "1"))
+        self.assertEqual(1, self.refused("apply").count("Error:"))
+        self.assertEqual((["random_pet.p"], ["good"]), ([*self.objects()], [*self.state()["outputs"]]))
+
+    def test_a_for_each_that_fails_does_so_for_each_instance(self):
+        self.root(self.PET + thing("b", "for_each = { x = tonumber(random_pet.p.id), y = 1 }", "input = each.value")
+                  + output("o", "terraform_data.b"))
+        self.stops("tonumber")
+        self.assertIn("random_pet.p", self.objects())
+
+    def test_a_state_whose_text_cannot_be_made_leaves_the_old_file_and_the_journal(self):
+        self.applied(thing("a"))
+        old = self.text()
+        self.root(thing("a") + thing("b"))
+        with mock.patch.object(main, "resource_documents", side_effect=OSError("it broke")):
+            self.stops("Failed to save the state")
+        self.assertEqual(old, self.text())
+        self.assertIn("No changes.", self.done("plan"))
