@@ -81,6 +81,44 @@ class NoStaleValueIsApplied(Engine):
                      + thing("b", 'input = [local.early, file("other.txt"), file("a.txt") != ""]', self.WAIT))
 
 
+class WhatThePlanKnewIsKept(Engine):
+    """The apply writes a.txt, which is not there in the plan."""
+
+    WRITER = file("a", '"new"')
+    IS_THERE = "fileexists(local_file.a.filename)"
+
+    def test_an_output_of_the_root_module(self):
+        self.applied(self.WRITER + output("o", self.IS_THERE))
+        self.assertIs(False, self.value("o"))
+
+    def test_an_output_of_a_module(self):
+        self.applied(call("m") + thing("b", "input = module.m.o") + output("o", "terraform_data.b.output"),
+                     m=self.WRITER + output("o", self.IS_THERE))
+        self.assertIs(False, self.value("o"))
+
+    def test_but_not_an_output_with_an_unknown_part(self):
+        self.applied(self.WRITER + output("o", f"[{self.IS_THERE}, local_file.a.id]"))
+        self.assertIs(True, self.value("o")[0])
+
+    def test_the_instances_of_count_and_enabled(self):
+        self.applied(self.WRITER + thing("b", f"count = {self.IS_THERE} ? 0 : 1")
+                     + thing("c", block("lifecycle", f"enabled = !{self.IS_THERE}"))
+                     + output("o", "[length(terraform_data.b[*].id), terraform_data.c.id != null]"))
+        self.assertEqual(("local_file.a b[0] c", [1, True]), (self.held(), self.value("o")))
+
+    def test_the_keys_of_for_each_if_one_comes_or_goes(self):
+        for later in ('["old", "new"]', '["new"]'):
+            self.setUp()
+            keys = f'for_each = toset({self.IS_THERE} ? {later} : ["old"])'
+            self.applied(self.WRITER + thing("b", keys, "input = each.key")
+                         + output("o", "[for each in terraform_data.b : each.output]"))
+            self.assertEqual(["old"], self.value("o"))
+
+    def test_but_a_key_that_has_gone_has_no_value(self):
+        self.root(self.WRITER + thing("b", f"for_each = {self.IS_THERE} ? {{}} : {{ k = 1 }}", "input = each.value"))
+        self.stops("each.value, which for_each no longer has for this key")
+
+
 class TheFileHoldsTheChanges(Engine):
 
     def setUp(self):
