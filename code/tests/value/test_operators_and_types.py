@@ -291,6 +291,18 @@ class Files(Values):
             fileset("d", "a,b")  ->  []
             fileset("d", "*/../*")  ->  open""")
 
+    def test_two_stars_go_deeper_if_they_are_a_whole_name_once_the_braces_are_spelled_out(self):
+        self.check(r"""
+            fileset("d", "{**/*.txt,**/*.md,**/*.x}")  ->  ["a.txt","b.md","e/c.txt","e/f/g.txt"]
+            fileset("d", "{e/**,b.md}")  ->  ["b.md","e/c.txt","e/f/g.txt"]
+            fileset("d", "{x,{**/g.txt,y}}")  ->  ["e/f/g.txt"]
+            fileset("d", "{e/,x}**")  ->  ["e/c.txt","e/f/g.txt"]
+            fileset("d", "**/*.{md,x,y}")  ->  ["b.md"]
+            fileset("d", "{**,x}.txt")  ->  ["a.txt"]
+            fileset("d", "e{**/*.txt,x}")  ->  ["e/c.txt"]
+            fileset("d", "**{.txt,.md}")  ->  ["a.txt","b.md"]
+            fileset("d", "**/{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}")  ->  open""")
+
 
 class Modules(Values):
 
