@@ -178,6 +178,15 @@ class Patterns(Values):
             [regex("\\Q(\\E", "a(b"), regex("\\x{41}\\102", "AB"), regex("a{,2}", "a{,2}")]  ->  ["(","AB","a{,2}"]
             [regex("(a*)*", "aa"), regex("(a*)+", "b"), regex("\\B", "")]  ->  [["aa"],[""],""]""")
 
+    def test_only_the_lower_counts_force_rounds_that_match_nothing(self):
+        self.check(r"""
+            regex("^(?:\\d{0,3}\\.?){4}$", "1.2.3")  ->  "1.2.3"
+            regex("^(?:[0-9a-f]{0,4}:?){2,8}$", "a::7")  ->  "a::7"
+            regex("(?:a?){2,40}b", "ab")  ->  "ab"
+            regex("(?:(?:a?){2}(?:b?){2}(?:c?){2}){2}", "abc")  ->  "abc"
+            regex("((a?){6}){6}b", "a")  ->  open
+            regex("(((a?){3}){0,1}){3}b", "a")  ->  open""")
+
     def test_what_we_cannot_translate_is_left_open(self):
         self.check(r"""
             regex("\\p{Greek}", "a")  ->  open
