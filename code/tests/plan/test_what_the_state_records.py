@@ -1,7 +1,7 @@
 """The marks and dependencies in the state are those that OpenTofu 1.11.5 records, since it goes on from them."""
 from __future__ import annotations
 
-from engine import Engine, call, condition, thing
+from engine import Engine, call, condition, output, thing
 from native import block
 
 FIRST = "create_before_destroy = true"
@@ -39,3 +39,12 @@ class AnObject(Engine):
         self.applied(thing("a") + thing("b", "depends_on = [terraform_data.a]", block("lifecycle", FIRST)) + thing("c"))
         self.done("destroy", "-exclude=terraform_data.b")
         self.assertNotIn("create_before_destroy", self.record("a"))
+
+
+class AnOutput(Engine):
+
+    def test_of_a_destroyed_target_stays_in_the_state_but_destroy_does_not_print_it(self):
+        for options in ([], ["-json", "-auto-approve"]):
+            self.applied(thing("a", 'input = "gone"') + output("o", 'upper(terraform_data.a.output)'))
+            self.assertNotIn("GONE", self.done("destroy", "-target=terraform_data.a", *options).partition("Destroy complete")[2])
+            self.assertEqual("GONE", self.value("o"))
