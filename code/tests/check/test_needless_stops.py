@@ -76,10 +76,22 @@ class AKeyOfAnOutput(Edited):
 
     EDITS = '«¦k = "b"»', '«k = "b"¦»', 'k = "«b¦c»"', 'k = { «a¦b» = 1 }'
 
-    def test_that_comes_goes_or_changes_leaves_the_readers_of_other_keys_alone(self):
-        for keys in self.EDITS:
+    def test_that_comes_or_changes_leaves_the_readers_of_other_keys_alone(self):
+        for keys in ('«¦k = "b"»', 'k = "«b¦c»"', 'k = { «a¦b» = 1 }'):
             for use in ("SITE.kept", 'SITE["kept"]'):
                 self.assertEqual("pass", self.with_use(keys, use), (keys, use))
+
+    def test_that_goes_reaches_every_reader_as_the_known_keys_need_not_be_the_real_ones(self):
+        stage = block('variable "stage"', 'default = "dev"')
+        for keys in ('"${var.stage}-«a¦b»" = "x"', '«"${var.stage}-a" = "x"¦»', '«k = "b"¦»'):
+            self.assertEqual("risk", self.with_use(keys, 'lookup(SITE, "prod-a", "other")', stage), keys)
+
+    def test_that_goes_inside_a_list_may_fail_its_reader(self):
+        for keys, verdict in (("k = [{ «a¦b» = 1 }]", "risk"), ("k = [{ a = «1¦2» }]", "pass"), ("k = [{ a = 1 }«¦, {}»]", "pass")):
+            self.assertEqual(verdict, self.with_use(keys, '"b"\ntags = { a = SITE.k[0].a }'), keys)
+
+    def test_that_goes_may_fail_a_reader_with_a_computed_key(self):
+        self.assertEqual("risk", self.with_use('«prod = "b"¦»', '"b"\ntags = { a = SITE[terraform.workspace] }'))
 
     def test_reaches_its_own_readers_and_those_of_the_whole(self):
         for keys in self.EDITS:
@@ -88,10 +100,10 @@ class AKeyOfAnOutput(Edited):
                 self.assertEqual("risk", self.with_use(keys, use), (keys, use))
 
     def test_that_goes_may_fail_a_reader_that_names_it_also_in_a_condition_or_an_unused_local_value(self):
-        for use in ('SITE.kept\ntags = { a = true ? SITE.k : "" }', 'SITE.kept\ntags = { a = lookup(SITE, "k") }',
-                    "SITE.kept\n}\nlocals {\nk = SITE.k"):
+        for use in ('"b"\ntags = { b = SITE.kept, a = true ? SITE.k : "" }', '"b"\ntags = { b = SITE.kept, a = lookup(SITE, "k") }',
+                    '"b"\ntags = { b = SITE.kept }\n}\nlocals {\nk = SITE.k'):
             self.assertEqual("risk", self.with_use('«k = "b"¦»', use), use)
-        self.assertEqual("pass", self.with_use('«k = "b"¦»', "local.site.kept\n}\nlocals {\nsite = SITE"))
+        self.assertEqual("pass", self.with_use('«k = "b"¦»', '"b"\ntags = { b = local.site.kept }\n}\nlocals {\nsite = SITE'))
 
     def test_a_missing_module_counts_only_if_the_output_depends_on_it(self):
         call = block('module "m"', 'source = "acme/vpc/aws"', 'name = "«a¦b»"')
