@@ -312,16 +312,13 @@ class AnUnfinishedMergeIsCheckedAsItWouldBeCommitted(Planning):
         self.merged(['bucket = "b"'], into="main")
         self.assertEqual([2, 2], [self.checked_merge(each).status for each in ("main...", "HEAD")])
 
-    def checked_from_branch_point(self):
-        point = subprocess.check_output(["git", "-C", self.directory, "merge-base", "main", "topic"], text=True)
-        return self.checked_merge(point.strip()).status
-
-    def test_the_id_of_the_branch_point_blames_only_the_branch_whichever_side_is_checked_out(self):
-        for bucket, into, status in (("a", "topic", 0), ("b", "topic", 2), ("b", "main", 2)):
+    def test_the_id_of_a_commit_is_the_base_whichever_side_is_checked_out_and_however_the_branch_is_named(self):
+        for name, into in (("develop", "main"), ("feature", "main"), ("develop", "topic")):
             self.setUp()
-            self.commit({"logs.tf": block("aws_s3_bucket.logs", 'bucket = "old"')})
-            self.merged([f'bucket = "{bucket}"', "force_destroy = true"], into)
-            self.assertEqual(status, self.checked_from_branch_point(), (bucket, into))
+            self.merged(['bucket = "b"'], into)
+            self.git(f"branch {name} topic")
+            point = subprocess.check_output(["git", "-C", self.directory, "merge-base", "main", "topic"], text=True)
+            self.assertEqual(2, self.checked_merge(point.strip()).status, (name, into))
 
     def test_what_the_job_edits_after_the_merge_does_not_count(self):
         self.merged(['bucket = "b"'], into="main")
