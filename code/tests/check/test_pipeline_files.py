@@ -4,7 +4,7 @@ from __future__ import annotations
 import sys
 from unittest import mock
 
-from native import ROOT_MODULE, Committed, block
+from native import ROOT_MODULE, Committed, Edited, block
 from support import main
 
 STACK = ROOT_MODULE + block('variable "stage"', 'default = "dev"') + block("aws_db_instance.a", "storage_encrypted = false")
@@ -80,6 +80,35 @@ class AnExchangedValue(Committed):
         self.is_seen(".circleci/config.yml", "jobs:\n  apply:\n    steps:\n"
                      "      - run: terraform apply -var stage=<< parameters.stage >>\n"
                      "workflows:\n  all:\n    jobs:\n      - apply: {stage: VALUE}\n")
+
+
+class ADroppedValue(Edited):
+    """A job for prod is edited. Another file, preview.sh, goes on passing the same values."""
+
+    def verdict(self, script, **others):
+        return self.answer({
+            "app/main.tf": AnExchangedValue.STACK, "app/prod.tfvars": 'stage = "prod"',
+            "preview.sh": "terraform plan -var stage=blue -var-file=prod.tfvars\n", "release.sh": script,
+            **{f"{name}.sh": text for name, text in others.items()}})["verdict"]
+
+    def test_is_a_risk_although_another_file_passes_that_very_value(self):
+        for script in ("terraform apply« -var stage=blue¦»", "terraform apply« -var-file=prod.tfvars¦»",
+                       "«export TF_VAR_stage=blue\n¦»tofu apply", "«export TF_VAR_stage=blue\n¦»make apply"):
+            self.assertEqual("risk", self.verdict(script), script)
+
+    def test_also_if_its_own_file_keeps_another_value(self):
+        for script in ("terraform init -backend-config=s3.hcl\nterraform apply« -var-file=prod.tfvars¦»",
+                       "terraform apply -var stage=test\nterraform apply« -var stage=blue¦»"):
+            self.assertEqual("risk", self.verdict(script), script)
+
+    def test_but_not_if_terraform_is_no_longer_run_with_it(self):
+        for script in ("«terraform apply -var stage=blue¦»", "«terraform apply -var stage=blue¦echo done»",
+                       "terraform apply -var stage=test«\nterraform apply -var stage=blue¦»"):
+            self.assertEqual("pass", self.verdict(script), script)
+
+    def test_nor_if_it_moves_to_another_file(self):
+        self.assertEqual("pass", self.verdict("«export TF_VAR_stage=green¦. ./values.sh»\nterraform apply",
+                                              values="«¦export TF_VAR_stage=green»"))
 
 
 class TheWorkOnAScript(Committed):
