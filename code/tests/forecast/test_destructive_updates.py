@@ -70,6 +70,15 @@ class AColumnOfBigQuery(Updates):
         self.assertEqual('drops column "b"', self.loss(
             'google_bigquery_table; schema = jsonencode([{ name = "a" }«, { name = "b" }¦»])'))
 
+    def test_that_goes_beside_one_that_comes_or_changes_may_replace_the_whole_table(self):
+        for columns in ('{ name = "«a¦b»" }', '«{ name = "a" }, ¦»{ name = "b", type = "«STRING¦INT64»" }',
+                        '«{ name = "a" }, ¦»{ name = "b" }«¦, { name = "c" }, { name = "d" }»'):
+            found = self.answer(block("google_bigquery_table.a", f"schema = jsonencode([{columns}])"))
+            self.assertEqual(["possible-loss"], [each["kind"] for each in found["not_compared"]], columns)
+
+    def test_that_a_real_plan_exchanges_in_place_is_still_dropped(self):
+        self.assertEqual('drops column "b"', self.with_plan("ab", "ac"))
+
     def test_is_not_named_if_the_schema_is_sensitive(self):
         self.assertEqual("drops a column", self.loss(
             'google_bigquery_table; schema = sensitive(jsonencode([{ name = "a" }«, { name = "b" }¦»]))'))
