@@ -151,6 +151,18 @@ class AValueThatWipes(Updates):
             hcloud_server; «backups = true¦»  ->  deletes its backups as backups changes
             hcloud_server; «¦backups = true»  ->  pass""", self.loss)
 
+    def test_a_dynamic_block_with_an_unknown_input_is_not_removed(self):
+        self.agree("""
+            aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
+                for_each = var.x; content { enabled = true }; }»  ->  pass
+            google_redis_instance; «persistence_config { persistence_mode = "RDB" }¦dynamic "persistence_config" {;
+                for_each = var.x; content { persistence_mode = "RDB" }; }»  ->  pass
+            aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
+                for_each = [1]; content { enabled = false }; }»
+                ->  deletes its backups as point_in_time_recovery.enabled changes
+            aws_dynamodb_table; dynamic "point_in_time_recovery" {; for_each = var.x; content { enabled = true }; };
+                tags = { a = "«a¦b»" }  ->  pass""", self.loss)
+
     def test_it_does_not_hide_that_another_edit_may_replace_the_object(self):
         found = self.answer(block('variable "x"') + block(
             "aws_db_instance.a", "backup_retention_period = «7¦0»", 'kms_key_id = «"a"¦var.x»'))
