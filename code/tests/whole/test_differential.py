@@ -94,7 +94,8 @@ class StacksWithModules(unittest.TestCase):
         text = str([drawn_edits.modular_moves(random.Random(seed)) for seed in range(30)])
         features = ("TF_VAR_", "-var=", "-var-file=", "auto.tfvars", "sensitive", "count =", "for_each =", "from = module.",
                     "removed {", 'data "local_file"', "depends_on = [module.", "replace_triggered_by", "postcondition",
-                    "create_before_destroy", "-target=module.", "-exclude=", "-replace=")
+                    "create_before_destroy", "-target=module.", "-exclude=", "-replace=", 'resource "local_file"',
+                    "for_each = fileset(", "fileexists(")
         self.assertEqual([], [feature for feature in features if feature not in text])
 
     def test_native_files_shrink_to_what_still_differs(self) -> None:

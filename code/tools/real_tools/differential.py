@@ -13,7 +13,8 @@ nothing to do afterwards. The stacks in which minigraph destroys, replaces or ov
 only in its apply, are counted apart.
 
 A difference is cut down to the fewest moves, blocks and arguments that still show it, and left in a directory with
-step1, step2, ... and a script. Stacks with modules need tofu, and the provider hashicorp/local for their data sources.
+step1, step2, ... and a script. Stacks with modules need tofu, and the provider hashicorp/local for their data sources,
+and for the files that some of them write and read in one apply.
 
 outputs/docs/engine.md has the known differences from OpenTofu 1.11.5 that change what is created or destroyed. These
 are the smaller ones, where a and b are terraform_data resources:
@@ -52,7 +53,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from comparing import CONTRADICTION, DESTROYS_MORE, ONLY_IN_APPLY, NotInitialised, differences, quiet, take
-from drawn_edits import modular_moves
+from drawn_edits import WRITTEN_FILES, modular_moves
 from drawn_stacks import FEATURES
 from plain_stacks import moves
 from scenarios import Config, Move, put_files, write_reproduction
@@ -137,7 +138,8 @@ def read_options(argv: list[str]) -> argparse.Namespace:
     parser.add_argument("--seed", type=int, default=1, help="that of the first stack (default 1)")
     parser.add_argument("--jobs", type=int, default=2, help="stacks side by side (default 2)")
     parser.add_argument("--plain", action="store_true", help="draw JSON stacks with plain references")
-    parser.add_argument("--without", action="append", default=[], choices=FEATURES, help="never draw this feature")
+    parser.add_argument("--without", action="append", default=[], choices=[*FEATURES, WRITTEN_FILES],
+                        help="never draw this feature")
     parser.add_argument("--short", action="store_true", help="after the first apply, only edit once or destroy")
     parser.add_argument("--keep", metavar="DIR", help="where the reproductions go")
     parser.add_argument("--ignore", metavar="PATTERN", default="(?!)", help="look behind the differences that match")

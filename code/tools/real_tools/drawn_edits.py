@@ -5,9 +5,11 @@ import random
 from typing import Sequence
 
 from drawn_blocks import SINGLE, Block, Module, Repeat
+from drawn_files import written_and_read
 from drawn_stacks import ModularStack
 from scenarios import Move
 
+WRITTEN_FILES = "written_files"  # a feature that lies beside the stack, in a file of its own
 # Each of these must stop the plan, and leave the state alone.
 MISTAKES = (
     'variable "missing" {\n}',
@@ -196,4 +198,8 @@ def modular_moves(dice: random.Random, without: Sequence[str] = ()) -> list[Move
         found.append(move_of(stack, "apply", option))
     if dice.random() < 0.25:
         edit(stack, dice.randint(0, 1))
-    return [*found, move_of(stack, "destroy")]
+    found.append(move_of(stack, "destroy"))
+    if WRITTEN_FILES in without or dice.random() >= 0.4:
+        return found
+    return [move._replace(files={**move.files, "written.tf": text})
+            for move, text in zip(found, written_and_read(dice, len(found)))]
