@@ -209,6 +209,30 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         told = self.report('«var.token¦"a"»', {"app/secrets.tfvars": 'token = "b"'}, variable="token")
         self.assertIn("may lose data", told)
 
+    def test_an_edit_passes_if_it_changes_nothing_with_the_default_nor_with_the_value_of_the_file(self):
+        for name in ("«var.size¦lower(var.size)»", "«var.size¦trimspace(var.size)»", '«var.size¦format("%s", lower(var.size))»'):
+            told = self.report(name, {"app/globex.tfvars": 'size = "hunter22"'})
+            self.assertEqual((True, False), ("This change passes" in told, "hunter22" in told), name)
+
+    def test_but_not_if_the_value_of_any_file_makes_a_difference(self):
+        for written in ({"app/globex.tfvars": 'size = "Hunter22"'},
+                        {"app/globex.tfvars": 'size = "b"', "secrets.tfvars": 'size = "Hunter22"'}):
+            told = self.report("«var.size¦lower(var.size)»", written)
+            self.assertEqual((True, False), ("may lose data" in told, "unter22" in told), written)
+
+    def test_nor_if_it_does_together_with_a_variable_that_the_pipeline_sets(self):
+        more = block('variable "size"', 'default = "a"') + block('variable "stage"', 'default = "dev"')
+        self.edit('var.size == "a" ? "a" : «var.stage¦"dev"»', more, files={"deploy.sh": "terraform apply -var stage=$STAGE"})
+        self.assertIn("may lose data", self.job({"app/globex.tfvars": 'size = "b"'}))
+
+    def test_nor_if_it_changes_an_output_that_another_stack_reads(self):
+        reader = block("data.terraform_remote_state.a", 'backend = "local"', 'config = { path = "../base/terraform.tfstate" }')
+        reader += block("aws_s3_bucket.b", "bucket = data.terraform_remote_state.a.outputs.o")
+        base = block("terraform", 'backend "local" {}') + block('variable "size"', 'default = "a"')
+        files = {"base/main.tf": base + block('output "o"', "value = «var.size¦lower(var.size)»"), "user/main.tf": ROOT_MODULE + reader}
+        for written, told in (("B", "may lose data"), ("b", "This change passes")):
+            self.assertIn(told, self.report('"a"', {"base/globex.tfvars": f'size = "{written}"'}, files=files))
+
     def test_the_file_of_another_stack_or_another_variable_changes_nothing(self):
         for written in ({"other/globex.tfvars": 'size = "b"'}, {"app/globex.tfvars": 'color = "b"'}):
             told = self.report('«var.size¦"a"»', written, files={"other/main.tf": ROOT_MODULE + block("aws_vpc.a")})
