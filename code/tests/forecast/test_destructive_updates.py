@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import re
 
-from native import block, lock
+from native import ROOT_MODULE, Committed, block, lock
 from tables import Specs, planned
 
 SOURCES = {"launchdarkly": "launchdarkly/launchdarkly", "openstack": "terraform-provider-openstack/openstack",
@@ -196,6 +196,41 @@ class TheReport(Updates):
             self.assertIn("a real plan shows only an update", told)
             self.assertIn("Accept the update only if you do not need what it deletes", told)
             self.assertNotIn("a real plan loses nothing", told)
+
+
+class AKnownDeletion(Committed):
+    STACK = ROOT_MODULE + block('variable "x"') + block("aws_db_instance.a", "backup_retention_period = 7", 'kms_key_id = "a"')
+
+    def setUp(self):
+        super().setUp()
+        self.commit({"main.tf": self.STACK})
+
+    def reports(self, stack):
+        self.files({"main.tf": stack.replace("= 7", "= 0")})
+        return "".join(self.run_main("review", "-since=HEAD", "-all", *form).out
+                       for form in ([], ["-format=markdown"], ["-format=sarif"]))
+
+    def test_destroys_no_resource_and_is_called_neither_unknown_nor_unchecked(self):
+        told = self.reports(self.STACK)
+        self.assertIn("| 0 | 1 | 0 | 🟡 |\n\n| destructive update | where | at stake |", told)
+        self.assertNotRegex(told, "(?i)not known|not checked|partly checked")
+
+    def test_nor_once_it_is_accepted(self):
+        comment = re.search("# minigraph:ignore.*", self.reports(self.STACK))[0].replace("REASON", "we keep none")
+        told = self.reports(self.STACK.replace("resource", f"{comment}\nresource"))
+        self.assertIn("This change passes", told)
+        self.assertNotRegex(told, "(?i)not known|not checked|partly checked")
+
+    def test_a_doubt_beside_it_is_still_told_as_one(self):
+        call = block('module "m"', 'source = "acme/x/aws"', 'name = "a"')
+        self.commit({"main.tf": self.STACK + call})
+        told = self.reports(self.STACK + call.replace('"a"', '"b"'))
+        for words in ("Incomplete: 1 part is not checked", "| not known |", "| destructive update |", "partly checked"):
+            self.assertIn(words, told)
+
+    def test_keeps_its_json_and_still_fails_strict(self):
+        status, found = self.reviewed({"main.tf": self.STACK.replace("= 7", "= 0")}, "-strict")
+        self.assertEqual((3, "risk", False), (status, found["verdict"], found["complete"]))
 
 
 class AColumnOfSnowflake(Specs):
