@@ -5,6 +5,7 @@ import json
 import re
 
 from native import ROOT_MODULE, Committed, block, lock
+from support import unwrapped
 from tables import Specs, planned
 
 SOURCES = {"launchdarkly": "launchdarkly/launchdarkly", "openstack": "terraform-provider-openstack/openstack",
@@ -227,6 +228,17 @@ class AKnownDeletion(Committed):
         told = self.reports(self.STACK + call.replace('"a"', '"b"'))
         for words in ("Incomplete: 1 part is not checked", "| not known |", "| destructive update |", "partly checked"):
             self.assertIn(words, told)
+
+    def test_a_block_that_disables_its_rule_gets_a_note_where_it_could_have_mattered(self):
+        setting = {".minigraph.hcl": '\nrule "destructive-update" { enabled = false }'}
+        note = '.minigraph.hcl:2 is not used, because "destructive-update" cannot be disabled'
+        self.files(setting)
+        self.assertIn(note, unwrapped(self.done("review", "-since=HEAD", "-fail-on=risk")))
+        self.assertNotIn("Merge it first", unwrapped(self.reports(self.STACK)))
+        self.commit({"main.tf": self.STACK, **setting})
+        self.assertIn(note, unwrapped(self.done("review")))
+        self.assertNotIn(note, unwrapped(self.done("review", "-since=HEAD")))
+        self.assertRegex(unwrapped(self.reports(self.STACK)), f"may lose data.*{note}")
 
     def test_keeps_its_json_and_still_fails_strict(self):
         status, found = self.reviewed({"main.tf": self.STACK.replace("= 7", "= 0")}, "-strict")
