@@ -1,0 +1,40 @@
+"""What the forecast makes of the language of the newest Terraform and OpenTofu, and of words that it has never heard of."""
+from __future__ import annotations
+
+from native import ROOT_MODULE, block, lock
+from tables import Specs
+
+BY_TERRAFORM = lock("aws", "6.58.0")
+BY_OPENTOFU = {name: text.replace("terraform.io", "opentofu.org") for name, text in BY_TERRAFORM.items()}
+
+
+def requiring(versions):
+    return block("terraform", f'required_version = "{versions}"') if versions else ""
+
+
+class TheTypeInConvert(Specs):
+    """Terraform 1.15.5 has judged each row with known values."""
+
+    def fate(self, code):
+        return self.forecast(block('variable "x"') + block("terraform_data.a", f"triggers_replace = {code}")) or "nothing"
+
+    def test_counts_like_any_other_input(self):
+        self.agree("""
+            convert({}, object({ a = optional(string, "«x¦y»") })).a  ->  replace a
+            convert("01", «string¦number»)  ->  replace a
+            join("", convert(["b", "a"], «list¦set»(string)))  ->  replace a
+            convert({ a = 1, b = 2 }, object({ a = number«, b = number¦» }))  ->  replace a
+            convert(var.x, object({ a = optional(string, "«x¦y»") })).a  ->  replace? a
+            convert(var.x, «string¦number»)  ->  replace? a""", self.fate)
+
+    def test_changes_nothing_that_it_leaves_as_it_is(self):
+        self.agree("""
+            convert({ a = "z" }, object({ a = optional(string, "«x¦y»") })).a  ->  nothing
+            convert({}, object({ a = optional(string, "x"), b = optional(string, "«x¦y»") })).a  ->  nothing
+            join("", convert(["a", "b"], «list¦set»(string)))  ->  nothing
+            convert({ a = var.x, b = "«x¦y»" }, object({ a = string, b = string })).a  ->  nothing
+            convert(var.x, object({ a = «¦ »string }))  ->  nothing""", self.fate)
+
+    def test_the_engine_still_refuses_the_function_as_opentofu_1_11_does(self):
+        self.root(block("terraform_data.a", 'input = convert("1", number)'))
+        self.assertIn("Not supported: function", self.refused("plan"))
