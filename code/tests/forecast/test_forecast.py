@@ -164,7 +164,7 @@ class AReplacementSpreads(Tabled):
         self.check({UPDATED + watcher(""): "update first, replace user", UPDATED + watcher(".id"): "update first",
                     REPLACED + watcher(".id"): "replace first, replace user", second + watcher("[0]"): "update first[1]",
                     second + watcher(""): "update first[1], replace user",
-                    block("terraform_data.first", "count = «0¦1»") + watcher(""): "create first[0]"})
+                    block("terraform_data.first", "count = «0¦1»") + watcher(""): "create first[0], replace? user"})
 
     def test_along_a_chain_that_is_deeper_than_pythons_stack(self):
         chain = "".join(block(f"terraform_data.n{at:03}", f"triggers_replace = terraform_data.n{at + 1:03}.id")

@@ -38,3 +38,28 @@ class TheTypeInConvert(Specs):
     def test_the_engine_still_refuses_the_function_as_opentofu_1_11_does(self):
         self.root(block("terraform_data.a", 'input = convert("1", number)'))
         self.assertIn("Not supported: function", self.refused("plan"))
+
+
+class ANewInstanceOfWhatReplaceTriggeredByNames(Specs):
+
+    def fate(self, row, locked=BY_OPENTOFU):
+        repetition, end = row.split("; ")
+        text = block("terraform_data.t", repetition, "input = 1") + block(
+            "aws_ebs_volume.v", block("lifecycle", f"replace_triggered_by = [terraform_data.t{end}]"))
+        return "may replace" if "replace? v" in self.forecast({"main.tf": text, **locked}) else "nothing"
+
+    def test_may_replace_as_in_opentofu_1_12(self):
+        self.agree("""
+            count = «1¦2»;   ->  may replace
+            for_each = toset(["a"«¦, "b"»]);   ->  may replace
+            count = «1¦2»; [«0¦1»]  ->  may replace
+            for_each = toset(["a"«¦, "b"»]); ["«a¦b»"].input  ->  may replace""", self.fate)
+
+    def test_but_not_its_sibling_nor_one_that_goes(self):
+        self.agree("""
+            count = «1¦2»; [0]  ->  nothing
+            for_each = toset(["a"«¦, "b"»]); ["a"].id  ->  nothing
+            count = «2¦1»;   ->  nothing""", self.fate)
+
+    def test_nor_under_terraform(self):
+        self.assertEqual("nothing", self.fate("count = «1¦2»; ", BY_TERRAFORM))
