@@ -63,3 +63,28 @@ class ANewInstanceOfWhatReplaceTriggeredByNames(Specs):
 
     def test_nor_under_terraform(self):
         self.assertEqual("nothing", self.fate("count = «1¦2»; ", BY_TERRAFORM))
+
+
+class AReplacementUnderDestroyFalse(Specs):
+
+    def answer_under(self, row):
+        versions, tool = row.split("; ")
+        locked = {"Terraform": BY_TERRAFORM, "OpenTofu": BY_OPENTOFU, "no lock": {}}[tool]
+        bucket = block("aws_s3_bucket.a", 'bucket = "«a¦b»"', "lifecycle { destroy = false }")
+        return self.answer({"main.tf": ROOT_MODULE + requiring(versions.strip("-")) + bucket, **locked})
+
+    def test_may_destroy_the_object_in_terraform_before_1_16_3(self):
+        self.agree("""
+            1.16.2; no lock  ->  risk
+            ~> 1.16.0; no lock  ->  risk
+            >= 1.16; Terraform  ->  risk
+            -; Terraform  ->  risk
+            >= 1.16.3; Terraform  ->  pass
+            ~> 1.17; no lock  ->  pass
+            >= 1.16; OpenTofu  ->  pass
+            >= 1.12; no lock  ->  pass""", lambda row: self.answer_under(row)["verdict"])
+
+    def test_the_reason_names_the_version_and_not_the_provider(self):
+        part, = self.answer_under("-; Terraform")["not_compared"]
+        self.assertIn("Terraform 1.16.0 to 1.16.2", part["reason"])
+        self.assertNotIn("provider", part["reason"])
