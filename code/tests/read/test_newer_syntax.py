@@ -45,6 +45,22 @@ resource "cloud_door" "front" {
     def test_or_before_it(self) -> None:
         self.assert_waits(self.TRIGGER % "before_update", "cloud_door.front", "action.cloud_call.ring")
 
+    def status_with_caller(self, versions: str, event: str = "before_update", named: str = "cloud_door.front.id") -> int:
+        text = (self.TRIGGER % event).replace("cloud_lamp.b.id", named) + "locals { door = cloud_door.front.id }\n"
+        write(self.directory, "main.tf", f'terraform {{ required_version = "{versions}" }}\nmodule "m" {{ source = "./m" }}\n')
+        os.makedirs(self.path("m"), exist_ok=True)
+        write(self.path("m"), "main.tf", text)
+        return self.run_main("validate").status
+
+    def test_from_terraform_1_16_on_an_action_may_name_the_resource_that_calls_it(self) -> None:
+        for versions, event in ((">= 1.16", "before_update"), ("1.17.1", "before_create, after_create"), (">= 1.0", "before_destroy")):
+            self.assertEqual(0, self.status_with_caller(versions, event), versions)
+            self.assertEqual(0, self.run_main("why", "module.m.cloud_door.front", "module.m.action.cloud_call.ring").status)
+
+    def test_but_not_where_an_earlier_version_may_run_nor_through_another_block(self) -> None:
+        self.assertEqual([1, 1, 1], [self.status_with_caller("~> 1.15.0"), self.status_with_caller(">= 1.14"),
+                                     self.status_with_caller(">= 1.16", named="local.door")])
+
     def test_an_instance_of_a_provider_waits_for_its_settings_and_its_key(self) -> None:
         text = LAMPS + ('provider "cloud" {\n  alias    = "w"\n  for_each = toset(["n"])\n  host     = other_host.a.id\n}\n'
                         'resource "other_host" "a" {}\nresource "cloud_door" "c" {\n  provider = cloud.w[%s]\n}\n')
