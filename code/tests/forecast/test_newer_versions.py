@@ -88,3 +88,36 @@ class AReplacementUnderDestroyFalse(Specs):
         part, = self.answer_under("-; Terraform")["not_compared"]
         self.assertIn("Terraform 1.16.0 to 1.16.2", part["reason"])
         self.assertNotIn("provider", part["reason"])
+
+
+class AMoveFromNullResourceToTerraformData(Specs):
+    """OpenTofu 1.11.5 and Terraform 1.15.5 have judged each row with known values."""
+
+    def verdict(self, row, versions="", user="aws_s3_bucket"):
+        moved = block("moved", "from = null_resource.m", "to = terraform_data.m")
+        return self.answer(ROOT_MODULE + requiring(versions) + block("aws_vpc.a") + block('variable "x"', "type = string")
+                           + block('resource "«null_resource¦terraform_data»" "m"', row) + f"«¦{moved}»"
+                           + block(f"{user}.a", "bucket = «null_resource¦terraform_data».m.id"))["verdict"]
+
+    def test_keeps_the_object_whose_triggers_stay_the_same_strings(self):
+        self.agree("""
+            «¦input = 1»  ->  pass
+            «triggers¦triggers_replace» = { a = "1" }  ->  pass
+            «triggers = { a = 1 }¦triggers_replace = { a = "1" }»  ->  pass
+            «triggers¦triggers_replace» = { a = var.x, b = "${aws_vpc.a.id}-b" }  ->  pass""", self.verdict)
+
+    def test_replaces_it_for_another_value_or_type(self):
+        self.agree("""
+            «triggers¦triggers_replace» = { a = "«1¦2»" }  ->  fail
+            «triggers¦input» = { a = "1" }  ->  fail
+            «¦triggers_replace = { a = "1" }»  ->  fail
+            «triggers = {}¦»  ->  fail
+            «triggers¦triggers_replace» = { a = 1 }  ->  risk
+            «triggers¦triggers_replace» = tomap({ a = "1" })  ->  risk
+            «triggers = { a = "1" }¦triggers_replace = ["1"]»  ->  risk""", self.verdict)
+
+    def test_passes_even_then_if_no_data_depends_on_it(self):
+        self.assertEqual("pass", self.verdict('«triggers = { a = "1" }¦triggers_replace = ["1"]»', user="aws_s3_bucket_policy"))
+
+    def test_stays_a_risk_if_required_version_allows_no_version_that_can_do_it(self):
+        self.assertEqual("risk", self.verdict("«¦input = 1»", "~> 1.5.0"))
