@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from unittest import mock
 
 from native import Stacks, block, drawing
@@ -307,6 +308,28 @@ class StackFiles(Specs):
         self.files({
             "live/terragrunt.stack.hcl": text, "units/plain/terragrunt.hcl": ""})
         return self.told("order")
+
+    def test_only_a_literal_false_leaves_a_unit_or_a_stack_out(self):
+        self.files({"stacks/pair/terragrunt.stack.hcl": unit("db", source="../../units/plain")})
+        told = self.order(unit("on", "enabled = true") + unit("off", "enabled = false")
+                          + unit("open", 'enabled = get_env("ON", "no") == "yes"')
+                          + unit("eu", "enabled = false", kind="stack", source="../stacks/pair"))
+        self.assertEqual({"live/on", "live/open"}, {*re.findall(r"live/\w+", told)})
+
+    def test_an_edit_of_a_unit_with_enabled_is_judged_like_any_other(self):
+        def verdict(row):
+            enabled, name = row.split("; ")
+            return self.answer({
+                "live/terragrunt.stack.hcl": unit("a", f"enabled = {enabled}", f'values = {{ name = "{name}", tag = "«a¦b»" }}')
+                + unit("b", 'values = { name = "other", tag = "a" }'),
+                "units/plain/terragrunt.hcl": "inputs = values",
+                "units/plain/main.tf": 'variable "name" {}\nvariable "tag" {}\n' + block(
+                    "aws_s3_bucket.a", "bucket = var.name", "tags = { a = var.tag }")})["verdict"]
+        self.agree("""
+            true; same  ->  pass
+            true; «a¦b»  ->  fail
+            false; «a¦b»  ->  pass
+            get_env("ON", "no") == "yes"; «a¦b»  ->  fail""", verdict)
 
     def test_a_stack_inside_a_stack_makes_its_units_too(self):
         self.files({
