@@ -34,6 +34,16 @@ class WhatItSays(unittest.TestCase):
             plan = read(printed(f"data.x.y will be read during apply\n  # ({note})", "+ a = 1", sign=" <=") + total())
             self.assertEqual((False, {"a": 1}), (plan.source.is_cut_off, plan.changes[0].after))
 
+    def test_a_heading_that_we_do_not_know_leaves_the_action_undecided(self):
+        for words in ("will be recycled", "must be drained first", "has been adopted", "is recycled\n  # (because it is old)"):
+            change, = read(printed(f"x.y {words}", sign="  !") + total()).changes
+            self.assertEqual((main.Action.UNDECIDED, words.partition("\n")[0]), (change.action, change.spelled))
+
+    def test_but_not_an_invoked_action_a_deferred_change_or_a_comment_in_an_output(self):
+        for text in (printed("action.x.y will be invoked"), printed("x.y was deferred\n  # (because of a reason)"),
+                     "Changes to Outputs:\n  + o = <<-EOT\n    # example.com is ours\n    EOT\n"):
+            self.assertEqual([], [each for each in read(text + total()).changes if each.action is not main.Action.NO_OP])
+
     def test_the_heading_gives_the_action_and_its_reason(self):
         for words, told in {
             "will be created": ("create", ""),
