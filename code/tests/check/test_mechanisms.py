@@ -111,6 +111,7 @@ MECHANISMS = {
     "Forecast.unread_release": (empty, "providers/database-edit-under-an-unknown-provider-version-is-a-risk"),
     "other_majors": (empty, "providers/major-upgrade-passed-to-a-module-under-another-name-is-a-risk"),
     "unreadable_inputs": (empty, "providers/broken-lock-file-is-a-risk"),
+    "edited_unknown_settings": (empty, "lifecycle/edit-of-an-unknown-setting-is-a-risk"),
     "unreadable_blocks": (empty, "invalid-code/edit-beside-an-unknown-block-is-a-risk"),
     "files_of_opentofu": (empty, "files/edited-tf-file-hidden-by-tofu-file-with-empty-lock-file-is-a-risk"),
     "hidden_reads": (empty, "modules/file-edit-when-a-remote-module-gets-a-hash-via-locals-is-a-risk"),

@@ -121,3 +121,35 @@ class AMoveFromNullResourceToTerraformData(Specs):
 
     def test_stays_a_risk_if_required_version_allows_no_version_that_can_do_it(self):
         self.assertEqual("risk", self.verdict("«¦input = 1»", "~> 1.5.0"))
+
+
+class ASettingThatWeDoNotKnow(Specs):
+
+    def verdict(self, row):
+        place, setting = row.split(": ")
+        lifecycles = {place: block("lifecycle", setting)}
+        bucket = block("aws_s3_bucket.a", 'bucket = "a"', 'tags = { a = "«a¦b»" }', lifecycles.get("resource", ""))
+        return self.answer({
+            "main.tf": ROOT_MODULE + block("terraform", setting * (place == "terraform"))
+            + block('module "m"', 'source = "./m"', lifecycles.get("module", "")),
+            "m/main.tf": block("locals", "edited = «true¦false»", "same = true") + bucket
+            + block("terraform", setting * (place == "terraform in a module"))})["verdict"]
+
+    def test_is_a_risk_if_its_value_changes_or_it_goes(self):
+        self.agree("""
+            module: present = «true¦false»  ->  risk
+            resource: retention { days = «7¦0» }  ->  risk
+            resource: «retained = true¦»  ->  risk
+            resource: retained = local.edited  ->  risk
+            terraform: state_policy { keep = «true¦false» }  ->  risk
+            terraform in a module: purge = «false¦true»  ->  risk""", self.verdict)
+
+    def test_but_not_beside_another_edit_or_in_another_layout(self):
+        self.agree("""
+            module: present = true  ->  pass
+            resource: retained = local.same  ->  pass
+            resource: retained = «1>0¦1 > 0»  ->  pass
+            terraform: state_policy { keep = true }  ->  pass""", self.verdict)
+
+    def test_nor_if_a_typo_is_corrected(self):
+        self.assertEqual("pass", self.verdict("resource: «prevent_destory¦prevent_destroy» = true"))
