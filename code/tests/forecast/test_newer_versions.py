@@ -153,3 +153,18 @@ class ASettingThatWeDoNotKnow(Specs):
 
     def test_nor_if_a_typo_is_corrected(self):
         self.assertEqual("pass", self.verdict("resource: «prevent_destory¦prevent_destroy» = true"))
+
+
+class AnUnknownFunctionOrArgument(Specs):
+    MISTAKES = (block("aws_vpc.a", 'cidr_block = widened("a")'), block("terraform_data.a", 'input = widened("a")'),
+                block('variable "v"', 'summary = "a"'), block("aws_vpc.a", "lifecycle { retained = true }"))
+
+    def test_is_an_error_that_says_so_if_only_newer_versions_than_we_know_are_allowed(self):
+        for mistake in self.MISTAKES:
+            for versions, is_newer in ((">= 1.17", True), ("~> 2.0", True), (">= 1.16", False), ("", False)):
+                self.root(requiring(versions) + block('module "m"', 'source = "./m"'), m=mistake)
+                told = " ".join(self.refused("validate").split())
+                self.assertEqual(is_newer, "newer than minigraph knows" in told, (versions, mistake))
+
+    def test_does_not_become_a_new_error_as_required_version_rises(self):
+        self.assertEqual("pass", self.answer(requiring(">= 1.«5¦40»") + self.MISTAKES[2])["verdict"])
