@@ -96,6 +96,13 @@ class WhatThePlanKnewIsKept(Engine):
                      m=self.WRITER + output("o", self.IS_THERE))
         self.assertIs(False, self.value("o"))
 
+    def test_a_saved_plan_keeps_only_those_of_the_root_module_as_in_both_real_tools(self):
+        self.root(call("m") + output("inner", "[module.m.o, module.m.id]") + output("outer", "fileexists(module.m.name)"),
+                  m=self.WRITER + output("o", self.IS_THERE) + output("id", "local_file.a.id") + output("name", "local_file.a.filename"))
+        self.done("plan", "-out=p")
+        self.done("apply", "p")
+        self.assertEqual((True, False), (self.value("inner")[0], self.value("outer")))
+
     def test_but_not_an_output_with_an_unknown_part(self):
         self.applied(self.WRITER + output("o", f"[{self.IS_THERE}, local_file.a.id]"))
         self.assertIs(True, self.value("o")[0])
