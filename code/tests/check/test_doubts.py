@@ -119,3 +119,31 @@ class ACalledModuleMayBeAStack(Doubts):
         self.assertEqual(["settled", "open", "open", "open"], [
             is_open(""), is_open("default = 1"), is_open("", **{"terraform.tfvars": "a = 1"}),
             is_open("", **{"terraform.tfstate": "{}"})])
+
+
+class ALookupOfADeletedSecret(Doubts):
+    """CI may set each name, so any data source may ask for that of the secret which goes."""
+
+    def is_suspected(self, name):
+        def secret(label, *lines):
+            return block(f'variable "{label}"', f'default = "{label}-token"') + block(
+                f"google_secret_manager_secret.{label}", f"secret_id = var.{label}", *lines)
+        inner = (secret("mail") + secret("many", 'for_each = toset(["k"])') + f"«{secret('chat')}¦»" + block("locals", 'key = "k"')
+                 + block("data.google_secret_manager_secret_version.d", f"secret = {name.replace('S.', 'google_secret_manager_secret.')}"))
+        call = block('module "m"', 'source = "./m"', *(f"{each} = var.{each}" for each in ("mail", "many")), "«chat = var.chat¦»")
+        root = "".join(block(f'variable "{each}"') for each in ("mail", "many", "chat"))
+        return "suspected" if "look" in self.left_out({"main.tf": root + call, "m/main.tf": inner}) else "ruled out"
+
+    def test_is_ruled_out_by_a_direct_reference_to_another_block(self):
+        self.agree("""
+            S.mail.secret_id  ->  ruled out
+            S.mail.id  ->  ruled out
+            S.many["k"].secret_id  ->  ruled out""", self.is_suspected)
+
+    def test_but_not_through_a_condition_a_function_a_computed_key_or_another_attribute(self):
+        self.agree("""
+            var.mail == "" ? S.mail.secret_id : var.many  ->  suspected
+            lower(S.mail.secret_id)  ->  suspected
+            S.many[var.mail].secret_id  ->  suspected
+            S.mail.labels.other  ->  suspected
+            var.mail  ->  suspected""", self.is_suspected)
