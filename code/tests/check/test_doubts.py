@@ -1,7 +1,9 @@
 """A doubt is raised where there is one, and nowhere else."""
 from __future__ import annotations
 
-from native import block
+import re
+
+from native import ROOT_MODULE, Committed, block
 from tables import Specs
 
 BASE = block("terraform", block('backend "s3"', 'bucket = "b"', 'key = "base"')) + block(
@@ -147,3 +149,31 @@ class ALookupOfADeletedSecret(Doubts):
             S.many[var.mail].secret_id  ->  suspected
             S.mail.labels.other  ->  suspected
             var.mail  ->  suspected""", self.is_suspected)
+
+
+class SuspectedLookups(Committed):
+
+    def comment(self, vault, edit, *words, sure=""):
+        readers = block('variable "name"') + "".join(
+            block(f"data.aws_ssm_parameter.r{number}", "name = var.name") for number in range(7))
+        self.commit({"vault/main.tf": ROOT_MODULE + vault, "vault/sealed.json": "{}", "app/main.tf": ROOT_MODULE + readers + sure})
+        self.files(edit)
+        told = self.run_main("review", "-since=HEAD", "-format=markdown", *words).out.replace(f"{self.directory}/", "")
+        return told.partition("\n")[0], [line for line in told.splitlines() if re.match(r"\|.* looks? (it )?up", line)]
+
+    PARAMETER = block("aws_ssm_parameter.a", 'name = "/shop/a"', 'value = "a"')
+
+    def test_share_one_row_that_counts_them_while_a_sure_one_keeps_its_own(self):
+        _, rows = self.comment(self.PARAMETER, {"vault/main.tf": ROOT_MODULE}, sure=block("data.aws_ssm_parameter.a", 'name = "/shop/a"'))
+        self.assertEqual([False, True], sorted(row.startswith("| 7 data sources, such as") for row in rows))
+
+    def test_have_a_row_each_with_all(self):
+        self.assertEqual(7, len(self.comment(self.PARAMETER, {"vault/main.tf": ROOT_MODULE}, "-all")[1]))
+
+    def test_follow_the_edit_if_the_destruction_is_uncertain_too(self):
+        vault = block("data.external.plain", 'program = ["./unseal", "${path.module}/sealed.json"]') + block(
+            "aws_ssm_parameter.a", "for_each = data.external.plain.result", "name = each.key", 'value = "a"')
+        headline, (row,) = self.comment(vault, {"vault/sealed.json": '{"a": 1}'})
+        start = "`vault/sealed.json` changes, and minigraph does not know whether that destroys `aws_ssm_parameter.a` in vault"
+        self.assertIn(f": {start}", headline)
+        self.assertIn(f"| {start}. 7 data sources", row)
