@@ -50,7 +50,7 @@ class ASecondLoss(Accepted):
     def test_in_another_row_makes_the_comment_lapse_and_gets_the_next(self):
         for stage in (STAGE, DEFAULT):
             printed = self.is_stopped(stage + bucket(ROWS), '"p"', '"q"')
-            self.assertRegex(printed, r"The comment at .*app/main.tf:\d+ has lapsed")
+            self.assertRegex(printed, r"The comment at .*app/main.tf:\d+ has expired")
 
     def test_in_another_row_behind_an_object_that_holds_nothing(self):
         seed = block("random_id.a", f"keepers = {{ a = {ROWS} }}")
@@ -230,7 +230,7 @@ class AnEarlierFingerprint(Accepted):
     def test_its_count_is_a_limit(self):
         self.assertEqual("pass", self.verdict(earlier("rule=data-loss", 2) + renamed("a", "count = 2")))
         self.assertEqual("fail", self.verdict(earlier("rule=data-loss", 2) + renamed("a", "count = 3")))
-        self.assertIn("app/main.tf:1 has lapsed", self.printed())
+        self.assertIn("app/main.tf:1 has expired", self.printed())
 
     def test_only_one_for_too_many_to_list_reaches_the_other_blocks_with_its_cause(self):
         text = "".join(block(f"aws_s3_bucket.{name}", f'bucket = "{name}${{local.v}}"') for name in "abcdefg")
@@ -311,7 +311,7 @@ class AnEarlierFingerprint(Accepted):
         self.assertEqual("fail", self.verdict(renamed("a") + renamed("b"), **settings))
 
     def test_the_current_version_has_to_match_and_a_later_one_asks_for_an_upgrade(self):
-        for version, remark in ((":v5", "has lapsed"), (":v99", "is from a later release. Upgrade")):
+        for version, remark in ((":v5", "has expired"), (":v99", "is from a later release. Upgrade")):
             self.assertEqual("fail", self.verdict(earlier("rule=data-loss", 1, version) + renamed("a")))
             self.assertIn(f"app/main.tf:1 {remark}", self.printed())
 
@@ -320,7 +320,7 @@ class OtherComments(Accepted):
 
     def test_of_two_that_have_lapsed_each_loss_names_its_own(self):
         answer = self.change({"app/main.tf": "".join(earlier("rule=data-loss", 1, ":v5") + renamed(name) for name in "ab")})
-        self.assertEqual(["1", "5"], [re.search(r"main.tf:(\d) has lapsed", each["remark"])[1] for each in answer["findings"]])
+        self.assertEqual(["1", "5"], [re.search(r"main.tf:(\d) has expired", each["remark"])[1] for each in answer["findings"]])
 
     def test_the_word_reason_is_no_reason(self):
         printed = offers_in(self.change({"app/main.tf": LOSS}))[0]
