@@ -8,6 +8,7 @@ import sys
 import textwrap
 import unittest
 
+from documents.source_records import with_present_records
 from support import CODE, main
 
 PAGE = CODE.parent / "outputs" / "docs" / "source.md"
@@ -30,8 +31,9 @@ def definition(name: str) -> str:
 
 
 def copied_anew() -> str:
-    """Return the page with the present code in each of its blocks."""
-    return COPY.sub(lambda block: f"```python {block[1]}\n{definition(block[1])}```", PAGE.read_text(encoding="utf-8"))
+    """Return the page with the present code and the present records in its blocks."""
+    page = with_present_records(PAGE.read_text(encoding="utf-8"))
+    return COPY.sub(lambda block: f"```python {block[1]}\n{definition(block[1])}```", page)
 
 
 class ThePage(unittest.TestCase):
@@ -43,9 +45,13 @@ class ThePage(unittest.TestCase):
         sections = PAGE.read_text(encoding="utf-8").split("\n## ")[1:]
         return {re.search(r"test_\w+\.py", each)[0]: [name for name, _ in COPY.findall(each)] for each in sections}
 
-    def test_has_the_present_code(self):
+    def test_has_the_present_code_and_records(self):
         self.assertEqual(copied_anew(), PAGE.read_text(encoding="utf-8"),
                          "run: PYTHONPATH=code/tests python3 -m documents.test_documents --write")
+
+    def test_has_under_750_lines_of_code(self):
+        fenced = re.findall(r"(?ms)^```\w.*?\n(.*?)^```$", PAGE.read_text(encoding="utf-8"))
+        self.assertLess("".join(fenced).count("\n"), 750)
 
     def test_has_the_order_of_the_docstring_of_the_program(self):
         self.assertEqual(re.findall(r"(?m)^  ([\w.]+) {2,}[A-Z]+ {2,}\S", main.__doc__), sum(self.stages().values(), []))

@@ -1,6 +1,6 @@
 """Stage 4: the graph is sorted into waves, and drawn in the DOT language of Graphviz.
 
-Read next, in outputs/docs/source.md: waves(), critical_path(), transitive_reduction() and render_dot().
+Read next, in outputs/docs/source.md: waves(), critical_path() and transitive_reduction().
 """
 import unittest
 

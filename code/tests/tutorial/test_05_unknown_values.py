@@ -1,6 +1,7 @@
 """Stage 5: the plan computes what it can. What only an apply can tell is "(known after apply)".
 
-Read next, in outputs/docs/source.md: with_unknown_computed(), plan_resource(), plan_object(), plan_nodes() and make_plan().
+Read next, in outputs/docs/source.md: with_unknown_computed(), joined_text(), plan_resource(), plan_object(),
+plan_block(), plan_nodes() and make_plan().
 """
 from lesson import Lesson
 

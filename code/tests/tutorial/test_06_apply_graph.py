@@ -1,6 +1,6 @@
 """Stage 6: the plan becomes a second graph, whose nodes are steps that create, update or destroy.
 
-Read next, in outputs/docs/source.md: effective_cbd(), steps_of() and apply_graph().
+Read next, in outputs/docs/source.md: effective_cbd(), steps_of(), apply_graph() and with_instances().
 """
 from unittest import mock
 
@@ -31,6 +31,18 @@ class Steps(Lesson):
         self.done("apply")
         self.edit("v1", "v2")
         self.assertEqual(["server (destroy)", "server"], self.steps())
+
+    def test_an_update_waits_until_a_removed_resource_that_it_needed_is_destroyed(self):
+        self.stack({"terraform_data": {"subnet": {}, "server": {"input": "${terraform_data.subnet.id}"}}})
+        self.done("apply")
+        self.stack({"terraform_data": {"server": {"input": "elsewhere"}}})
+        self.assertEqual(["subnet (destroy)", "server"], self.steps())
+
+    def test_an_update_waits_until_a_removed_resource_that_used_it_is_destroyed(self):
+        self.stack({"terraform_data": {"subnet": {"input": "small"}, "server": {"input": "${terraform_data.subnet.id}"}}})
+        self.done("apply")
+        self.stack({"terraform_data": {"subnet": {"input": "large"}}})
+        self.assertEqual(["server (destroy)", "subnet"], self.steps())
 
     def test_create_before_destroy_makes_a_replacement_create_the_new_object_first(self):
         self.stack({"terraform_data": {"server": {"triggers_replace": "v1", "lifecycle": {"create_before_destroy": True}}}})

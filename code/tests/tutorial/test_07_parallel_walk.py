@@ -1,8 +1,8 @@
 """Stage 7: a pool of threads visits each node as soon as all that it needs is done.
 
 The walk takes a graph, a function that visits one node, and the number of workers.
-Read next, in outputs/docs/source.md: walk(), Apply.run(), Apply.prepare(), Apply.work(), Apply.finish(),
-LocalFile.create() and carry_out().
+Read next, in outputs/docs/source.md: Walk.start(), Walk.end(), walk(), Apply.run(), Apply.prepare(), Apply.work(),
+Apply.finish() and RandomPet.create().
 """
 import threading
 import unittest
