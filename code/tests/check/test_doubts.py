@@ -130,8 +130,9 @@ class ALookupOfADeletedSecret(Doubts):
         def secret(label, *lines):
             return block(f'variable "{label}"', f'default = "{label}-token"') + block(
                 f"google_secret_manager_secret.{label}", f"secret_id = var.{label}", *lines)
-        inner = (secret("mail") + secret("many", 'for_each = toset(["k"])') + f"«{secret('chat')}¦»" + block("locals", 'key = "k"')
-                 + block("data.google_secret_manager_secret_version.d", f"secret = {name.replace('S.', 'google_secret_manager_secret.')}"))
+        inner = (secret("mail") + secret("many", 'for_each = toset(["k"])') + f"«{secret('chat')}¦»"
+                 + block("data.google_secret_manager_secret_version.d",
+                         f"secret = {name.replace('S.', 'google_secret_manager_secret.')}"))
         call = block('module "m"', 'source = "./m"', *(f"{each} = var.{each}" for each in ("mail", "many")), "«chat = var.chat¦»")
         root = "".join(block(f'variable "{each}"') for each in ("mail", "many", "chat"))
         return "suspected" if "look" in self.left_out({"main.tf": root + call, "m/main.tf": inner}) else "ruled out"
@@ -156,7 +157,8 @@ class SuspectedLookups(Committed):
     def comment(self, vault, edit, *words, sure=""):
         readers = block('variable "name"') + "".join(
             block(f"data.aws_ssm_parameter.r{number}", "name = var.name") for number in range(7))
-        self.commit({"vault/main.tf": ROOT_MODULE + vault, "vault/sealed.json": "{}", "app/main.tf": ROOT_MODULE + readers + sure})
+        self.commit({"vault/main.tf": ROOT_MODULE + vault, "vault/sealed.json": "{}",
+                     "app/main.tf": ROOT_MODULE + readers + sure})
         self.files(edit)
         told = self.run_main("review", "-since=HEAD", "-format=markdown", *words).out.replace(f"{self.directory}/", "")
         return told.partition("\n")[0], [line for line in told.splitlines() if re.match(r"\|.* looks? (it )?up", line)]
@@ -164,7 +166,8 @@ class SuspectedLookups(Committed):
     PARAMETER = block("aws_ssm_parameter.a", 'name = "/shop/a"', 'value = "a"')
 
     def test_share_one_row_that_counts_them_while_a_sure_one_keeps_its_own(self):
-        _, rows = self.comment(self.PARAMETER, {"vault/main.tf": ROOT_MODULE}, sure=block("data.aws_ssm_parameter.a", 'name = "/shop/a"'))
+        _, rows = self.comment(self.PARAMETER, {"vault/main.tf": ROOT_MODULE},
+                               sure=block("data.aws_ssm_parameter.a", 'name = "/shop/a"'))
         self.assertEqual([False, True], sorted(row.startswith("| 7 data sources, such as") for row in rows))
 
     def test_have_a_row_each_with_all(self):

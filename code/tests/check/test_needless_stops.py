@@ -87,7 +87,8 @@ class AKeyOfAnOutput(Edited):
             self.assertEqual("risk", self.with_use(keys, 'lookup(SITE, "prod-a", "other")', stage), keys)
 
     def test_that_goes_inside_a_list_may_fail_its_reader(self):
-        for keys, verdict in (("k = [{ «a¦b» = 1 }]", "risk"), ("k = [{ a = «1¦2» }]", "pass"), ("k = [{ a = 1 }«¦, {}»]", "pass")):
+        for keys, verdict in (("k = [{ «a¦b» = 1 }]", "risk"), ("k = [{ a = «1¦2» }]", "pass"),
+                              ("k = [{ a = 1 }«¦, {}»]", "pass")):
             self.assertEqual(verdict, self.with_use(keys, '"b"\ntags = { a = SITE.k[0].a }'), keys)
 
     def test_that_goes_may_fail_a_reader_with_a_computed_key(self):
@@ -100,7 +101,8 @@ class AKeyOfAnOutput(Edited):
                 self.assertEqual("risk", self.with_use(keys, use), (keys, use))
 
     def test_that_goes_may_fail_a_reader_that_names_it_also_in_a_condition_or_an_unused_local_value(self):
-        for use in ('"b"\ntags = { b = SITE.kept, a = true ? SITE.k : "" }', '"b"\ntags = { b = SITE.kept, a = lookup(SITE, "k") }',
+        for use in ('"b"\ntags = { b = SITE.kept, a = true ? SITE.k : "" }',
+                    '"b"\ntags = { b = SITE.kept, a = lookup(SITE, "k") }',
                     '"b"\ntags = { b = SITE.kept }\n}\nlocals {\nk = SITE.k'):
             self.assertEqual("risk", self.with_use('«k = "b"¦»', use), use)
         self.assertEqual("pass", self.with_use('«k = "b"¦»', '"b"\ntags = { b = local.site.kept }\n}\nlocals {\nsite = SITE'))

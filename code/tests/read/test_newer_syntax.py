@@ -53,7 +53,8 @@ resource "cloud_door" "front" {
         return self.run_main("validate").status
 
     def test_from_terraform_1_16_on_an_action_may_name_the_resource_that_calls_it(self) -> None:
-        for versions, event in ((">= 1.16", "before_update"), ("1.17.1", "before_create, after_create"), (">= 1.0", "before_destroy")):
+        for versions, event in ((">= 1.16", "before_update"), ("1.17.1", "before_create, after_create"),
+                                (">= 1.0", "before_destroy")):
             self.assertEqual(0, self.status_with_caller(versions, event), versions)
             self.assertEqual(0, self.run_main("why", "module.m.cloud_door.front", "module.m.action.cloud_call.ring").status)
 

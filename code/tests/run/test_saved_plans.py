@@ -98,7 +98,8 @@ class WhatThePlanKnewIsKept(Engine):
 
     def test_a_saved_plan_keeps_only_those_of_the_root_module_as_in_both_real_tools(self):
         self.root(call("m") + output("inner", "[module.m.o, module.m.id]") + output("outer", "fileexists(module.m.name)"),
-                  m=self.WRITER + output("o", self.IS_THERE) + output("id", "local_file.a.id") + output("name", "local_file.a.filename"))
+                  m=self.WRITER + output("o", self.IS_THERE) + output("id", "local_file.a.id")
+                  + output("name", "local_file.a.filename"))
         self.done("plan", "-out=p")
         self.done("apply", "p")
         self.assertEqual((True, False), (self.value("inner")[0], self.value("outer")))

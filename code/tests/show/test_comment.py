@@ -219,7 +219,8 @@ class TheListOfWhatIsAlsoDestroyed(Comment):
 
     def test_has_only_what_no_cause_has_named(self):
         role, topic = block("aws_iam_role.worker", "count = 2", 'path = "/w/"'), block("aws_sns_topic.news", 'name = "n"')
-        told = self.above_the_fold({"main.tf": ROOT_MODULE + role + topic}, {"main.tf": ROOT_MODULE + role.replace("worker", "runner")})
+        told = self.above_the_fold({"main.tf": ROOT_MODULE + role + topic},
+                                   {"main.tf": ROOT_MODULE + role.replace("worker", "runner")})
         self.assertEqual("- delete `aws_sns_topic.news`", told.partition("**Also destroyed or replaced**")[2].strip())
 
 
