@@ -197,6 +197,10 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         self.assertIn("if app/globex.tfvars sets var.size", told)
         self.assertNotIn("hunter22", told)
 
+    def test_also_if_the_variable_goes_with_its_last_use(self):
+        self.edit('«var.size¦"a"»', "«" + block('variable "size"', 'default = "a"') + "¦»", files={})
+        self.assertIn("may lose data", self.job({"app/globex.tfvars": 'size = "b"'}))
+
     def test_so_is_its_first_use(self):
         told = self.report('«"a"¦var.size»', {"app/vars/live.tfvars.json": '{"size": "b"}'})
         self.assertIn("may lose data", told)
@@ -229,7 +233,8 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         reader = block("data.terraform_remote_state.a", 'backend = "local"', 'config = { path = "../base/terraform.tfstate" }')
         reader += block("aws_s3_bucket.b", "bucket = data.terraform_remote_state.a.outputs.o")
         base = block("terraform", 'backend "local" {}') + block('variable "size"', 'default = "a"')
-        files = {"base/main.tf": base + block('output "o"', "value = «var.size¦lower(var.size)»"), "user/main.tf": ROOT_MODULE + reader}
+        files = {"base/main.tf": base + block('output "o"', "value = «var.size¦lower(var.size)»"),
+                 "user/main.tf": ROOT_MODULE + reader}
         for written, told in (("B", "may lose data"), ("b", "This change passes")):
             self.assertIn(told, self.report('"a"', {"base/globex.tfvars": f'size = "{written}"'}, files=files))
 
