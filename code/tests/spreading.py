@@ -23,6 +23,8 @@ import support
 import cases
 
 SPECS_IN_A_BATCH = 8
+QUICK_FOLDERS = ("tutorial.", "read.", "order.")  # these come first, so that a run shows progress at once
+LONG_RUN = 1000  # specs
 NUMBER = struct.Struct("H")  # of a batch; the whole queue has to fit into a pipe
 
 
@@ -59,6 +61,7 @@ class Workers:
         """Take some specs, and return what unittest gets in their place."""
         first = len(self.specs)
         self.specs += single(specs)
+        self.specs.sort(key=lambda spec: not spec.id().startswith(QUICK_FOLDERS))
         return unittest.TestSuite(StandIn(self, number) for number in range(first, len(self.specs)))
 
     def batches(self) -> Iterator[list[int]]:
@@ -72,6 +75,10 @@ class Workers:
     def start(self) -> None:
         """Fill the queue, and start the processes."""
         self.has_started = True
+        if len(self.specs) > LONG_RUN:
+            tutorial = os.path.relpath(support.CODE / "tests" / "tutorial")
+            print(f"{len(self.specs):,} specs take minutes. The tutorial's take seconds:"
+                  f" python3 -m unittest discover -s {tutorial}", file=sys.stderr)
         cases.compiled(support.CODE / "main.py")  # once, for all of them
         batches = [*self.batches()]
         queue, filling = os.pipe()
@@ -127,7 +134,12 @@ class StandIn(unittest.TestCase):
 
     def __init__(self, workers: Workers, number: int) -> None:
         super().__init__("ends_as_the_other_does")
-        self.workers, self.number, self.spec = workers, number, workers.specs[number]
+        self.workers, self.number = workers, number
+
+    @property
+    def spec(self) -> unittest.TestCase:
+        """The one at its place in the order of the run, which is settled only once all are loaded."""
+        return self.workers.specs[self.number]
 
     def id(self) -> str:
         return self.spec.id()

@@ -1,9 +1,12 @@
 """A spec that runs in another process ends here as it ends there."""
 from __future__ import annotations
 
+import contextlib
+import io
 import os
 import unittest
 import warnings
+from unittest import mock
 
 from spreading import Workers
 
@@ -63,6 +66,18 @@ class SpreadSpecs(unittest.TestCase):
     def test_a_class_that_cannot_be_set_up_fails_its_specs(self):
         self.assertEqual({"a_never_runs": "OSError: no such folder"},
                          self.ended(Unprepared("a_never_runs"), Example("a_succeeds")))
+
+    def test_those_of_a_quick_folder_come_first_although_they_are_loaded_last(self):
+        workers, quick = Workers(2), Example("a_succeeds")
+        quick.id = lambda: "tutorial.quick"
+        loaded = [workers.stand_ins(unittest.TestSuite([spec])) for spec in (Example("e_is_skipped"), quick)]
+        self.assertEqual(["quick", "e_is_skipped"], [each.id().rpartition(".")[2] for suite in loaded for each in suite])
+
+    def test_a_long_run_begins_with_its_size_and_the_command_for_the_tutorial(self):
+        with mock.patch("spreading.LONG_RUN", 2), contextlib.redirect_stderr(io.StringIO()) as told:
+            self.ended(*map(Example, ["a_succeeds"] * 2))
+            self.ended(*map(Example, ["a_succeeds"] * 3))
+        self.assertRegex(told.getvalue(), r"\A3 specs take minutes.* python3 -m unittest discover -s .*tutorial\n\Z")
 
     def test_a_process_that_dies_fails_the_specs_of_its_batch(self):
         self.assertEqual(dict.fromkeys(["f_dies", "g_comes_after_a_death"], "its process ended without a word"),
