@@ -1,4 +1,4 @@
-"""A seeded sample of the baselines meets each law of code/tools/crossing. CI tries all of them."""
+"""A seeded sample of the baselines meets each law of code/tools/crossing. CI tries many more."""
 from __future__ import annotations
 
 import sys
@@ -51,6 +51,12 @@ class EachLawCanFail(unittest.TestCase):
             with mock.patch.object(main, "main", lambda words, real=real, left=statuses: min(real(words), next(left, 0))):
                 self.assertTrue(cross.faults_of(law, LOSS, 1), law)
 
+    def test_at_a_failure_that_becomes_a_risk(self):
+        for law in ("neighbours", "idle-files", "plans"):
+            real, statuses = main.main, iter([2] * (law != "neighbours"))
+            with mock.patch.object(main, "main", lambda words, real=real, left=statuses: max(real(words), next(left, 3))):
+                self.assertTrue(cross.faults_of(law, LOSS, 1), law)
+
 
 class WhatTheLawsHaveFound(unittest.TestCase):
 
@@ -65,3 +71,23 @@ class WhatTheLawsHaveFound(unittest.TestCase):
     def test_a_unit_that_includes_another_can_be_asked_about_in_its_folder(self):
         self.assertEqual(0, self.status("terragrunt/unit-that-a-new-unit-includes-is-not-removed",
                                         "-chdir=net/dns", "diff", "-replace=aws_route53_zone.a"))
+
+
+class WhatIsDrawn(unittest.TestCase):
+
+    def test_a_sample_has_each_folder_and_hardly_changes_as_a_baseline_comes(self):
+        paths = cross.case_paths()
+        sample = cross.sample_of(paths, 20, 1)
+        self.assertEqual({path.parent for path in paths}, {path.parent for path in sample})
+        self.assertLessEqual(len(sample - cross.sample_of([cross.FOLDER / "files" / "a-new-one.txt", *paths], 20, 1)), 2)
+
+    def test_a_new_baseline_changes_only_the_pairs_that_it_joins(self):
+        law, case = cross.law_of_neighbours, cross.parse_case(LOSS.read_text(encoding="utf-8"))
+        before = [law.drawn_neighbours(case, Random(seed)) for seed in range(20)]
+        with mock.patch.object(law, "passing_cases", return_value={"new": (case, set()), **law.passing_cases()}):
+            after = [law.drawn_neighbours(case, Random(seed)) for seed in range(20)]
+        self.assertEqual([], [new for pair in zip(before, after) for old, new in zip(*pair) if new not in (old, "new")])
+
+    def test_the_option_var_file_is_no_shared_variable(self):
+        case = cross.parse_case("A job.\n\n--- a.sh\nterraform apply -var-file=prod.tfvars -var stage=a\n")
+        self.assertEqual({"stage"}, cross.law_of_neighbours.shared_names(case))

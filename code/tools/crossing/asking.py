@@ -2,10 +2,12 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import io
 import re
 import sys
 import traceback
+from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 from unittest import mock
@@ -14,6 +16,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "spec_quality"))
 from baselines import EDIT, Case, main  # noqa: E402
 
 CHECK = ("review", "-since=HEAD", "-fail-on=risk")
+VERDICTS = ("pass", "risk", "fail")
 BOUND_TO_ROOT = re.compile(r"repo_root|git rev-parse|project_root|working_directory|(?m:^cd \w)")
 
 
@@ -29,8 +32,12 @@ class Answer(NamedTuple):
     records: main.ReviewAnswer | None
 
     @property
-    def is_blocked(self) -> bool:
-        return self.status != 0
+    def verdict(self) -> str:
+        """That of a check. An error fails it too."""
+        return {0: "pass", 3: "risk"}.get(self.status, "fail")
+
+    def is_milder_than(self, verdict: str) -> bool:
+        return VERDICTS.index(self.verdict) < VERDICTS.index(verdict)
 
     @property
     def fingerprints(self) -> list[str]:
@@ -59,6 +66,11 @@ def ask(*words: str) -> Answer:
         frames = [each.name for each in traceback.extract_tb(error.__traceback__) if each.filename == main.__file__]
         raise Crash(f"{type(error).__name__} in {' < '.join(frames[:-4:-1])}: {' '.join(words)}") from None
     return Answer(status, text.getvalue(), found[0] if found else None)
+
+
+def by_lot(names: Iterable[str], lot: object) -> list[str]:
+    """Return some names in a drawn order. The rank of each depends on the lot and on no other name."""
+    return sorted(names, key=lambda name: hashlib.sha256(f"{lot} {name}".encode()).digest())
 
 
 def sides_of(text: str) -> tuple[str, str]:

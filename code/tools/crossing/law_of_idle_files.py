@@ -1,4 +1,4 @@
-"""A committed tfvars file that sets only an unrelated variable never turns a stop into a pass."""
+"""A committed tfvars file that sets only an unrelated variable never makes a verdict milder."""
 from __future__ import annotations
 
 from collections.abc import Iterator
@@ -28,5 +28,6 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
         more = {Path(stack, file).as_posix(): text for stack in stacks
                 for file, text in (("zz_owner.tf", VARIABLE), (name, 'zz_owner = "shop"\n'))}
         with repository_of(case._replace(files=more | case.files)):
-            if not ask(*CHECK, *case.options).is_blocked:
-                yield f"it passes beside {name}"
+            beside = ask(*CHECK, *case.options)
+        if beside.is_milder_than(answer.verdict):
+            yield f"{answer.verdict} becomes {beside.verdict} beside {name}"

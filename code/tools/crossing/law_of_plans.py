@@ -1,6 +1,7 @@
 """No plan crashes the check, and none ends a loss unless it is of this code and of that environment.
 
-The plans are made from the forecast, in the form of "show -json".
+The plans are made from the forecast, in the form of "show -json". A loss stays a failure if the plan
+shows it. One that a plan lacks may become a risk, since the plan is evidence against the forecast.
 """
 from __future__ import annotations
 
@@ -99,7 +100,9 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
         for what, plan in plans_for(outcome).items():
             # A plan of the old revision may be taken for this one, as limits.md says, but only in its own run.
             kept = lost - {own} if "old revision" in what else lost
-            if not check_with(plan, stack, outcome).is_blocked and kept:
-                yield f"a loss passes with {what}, for {own}"
-        if not check_with(plan_of(outcome.forecast.new, []), stack, outcome).is_blocked and lost - {own}:
+            least = "fail" if own in kept else "risk"
+            found = check_with(plan, stack, outcome)
+            if kept and found.is_milder_than(least):
+                yield f"a loss gets the verdict {found.verdict} with {what}, for {own}"
+        if check_with(plan_of(outcome.forecast.new, []), stack, outcome).verdict == "pass" and lost - {own}:
             yield f"a loss elsewhere passes with a plan without changes, for {own}"
