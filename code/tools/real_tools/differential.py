@@ -36,6 +36,18 @@ are the smaller ones, where a and b are terraform_data resources:
 - b refers to a whole module, which passes a only to a block with count = 0. Only here does b wait for a.
 - Our state can keep dependencies that OpenTofu drops: a deleted resource that an object needed through other blocks,
   and the replace_triggered_by of an updated resource in a module.
+- A local value, a module's input or a module's output fails during the apply, and nothing uses it. We exit with 1, and
+  OpenTofu with 0.
+- The condition of a check block fails to compute during the apply. We warn, and OpenTofu exits with 1.
+- We go on where OpenTofu stops: a destroy with a precondition that is no boolean, a refresh with a false postcondition
+  or an unknown count, -replace of a data source, and a -target that leaves an instance uncreated which an output
+  indexes.
+- We accept a saved plan after a failed apply that changed nothing. OpenTofu calls it stale.
+- We refuse state mv 'a["x"]' a while a["y"] exists.
+- Our destroy -refresh=false stops if a plain file stands in the place of a managed file's folder.
+- A module's count, for_each or enabled reads a file that the apply writes, and so loses an instance during the apply.
+  We finish with the planned instances, where OpenTofu can stop.
+- An output that reads a file fails here if the same apply deletes its local_file. OpenTofu races with the delete.
 """
 
 from __future__ import annotations
