@@ -111,6 +111,20 @@ def clone(directory: Path, short: bool) -> dict[str, str]:
     return {**kept, "HOME": str(directory / "home"), "PATH": path, "CHECKPOINT_DISABLE": "1"}
 
 
+def save_files(document: str, directory: Path) -> None:
+    """Write the files that a document tells its reader to save, below a directory."""
+    for block in blocks(document):
+        if "/" in block.name:
+            file = directory / block.name.lstrip("/")
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(block.text, encoding="utf-8")
+
+
+def with_own_tmp(script: str, directory: Path) -> str:
+    """Return a script whose /tmp lies in a directory."""
+    return re.sub(r"(?<=[ =])/tmp/", lambda _: f"{shlex.quote(str(directory))}/tmp/", script)
+
+
 def noting_places(item: Typed, number: int, document: str) -> str:
     """Return shell lines that note each place in a sample which neither the work tree nor HEAD has.
 
@@ -132,15 +146,11 @@ def played(path: Path, short: bool = True) -> list[Typed]:
     with tempfile.TemporaryDirectory(prefix="minigraph-test-") as name:
         directory = Path(name).resolve()
         environment = clone(directory, short)
-        for block in blocks(document):
-            if "/" in block.name:
-                file = directory / block.name.lstrip("/")
-                file.parent.mkdir(parents=True, exist_ok=True)
-                file.write_text(block.text, encoding="utf-8")
+        save_files(document, directory)
         (directory / "absent").mkdir()
         script = "".join(f'{item.command}\necho "== ended with $? =="\n{noting_places(item, at, document)}'
                          for at, item in enumerate(typed))
-        script = re.sub(r"(?<=[ =])/tmp/", lambda _: f"{shlex.quote(str(directory))}/tmp/", script)
+        script = with_own_tmp(script, directory)
         script = script.replace("/path/to/your/stack", "code/fixtures/release")
         done = subprocess.run(["bash"], input=script, cwd=name, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               env={**environment, "ABSENT": str(directory / "absent")}, encoding="utf-8")
