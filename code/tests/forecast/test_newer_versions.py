@@ -35,6 +35,10 @@ class TheTypeInConvert(Specs):
             convert({ a = var.x, b = "«x¦y»" }, object({ a = string, b = string })).a  ->  nothing
             convert(var.x, object({ a = «¦ »string }))  ->  nothing""", self.fate)
 
+    def test_a_conversion_that_we_cannot_make_is_unknown_and_no_error(self):
+        self.assertEqual("", self.rules(block('variable "k"') + block(
+            "terraform_data.a", "input = «1¦convert({ a = 1 }, object({ (var.k) = string }))»")))
+
     def test_the_engine_still_refuses_the_function_as_opentofu_1_11_does(self):
         self.root(block("terraform_data.a", 'input = convert("1", number)'))
         self.assertIn("Not supported: function", self.refused("plan"))
