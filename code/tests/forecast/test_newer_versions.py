@@ -93,6 +93,11 @@ class AReplacementUnderDestroyFalse(Specs):
         self.assertIn("Terraform 1.16.0 to 1.16.2", part["reason"])
         self.assertNotIn("provider", part["reason"])
 
+    def test_any_other_doubt_keeps_its_own_reason(self):
+        for text in (block("aws_s3_bucket.a", "count = «1¦var.x»", "lifecycle { destroy = false }"),
+                     f"«{block('aws_s3_bucket.a', 'count = var.x')}¦»", block("aws_s3_bucket.a", 'bucket = «"a"¦var.x»')):
+            self.assertNotIn("1.16", self.left_out({"main.tf": ROOT_MODULE + block('variable "x"') + text, **BY_TERRAFORM}))
+
 
 class AMoveFromNullResourceToTerraformData(Specs):
     """OpenTofu 1.11.5 and Terraform 1.15.5 have judged each row with known values."""
