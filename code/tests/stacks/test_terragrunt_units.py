@@ -329,6 +329,8 @@ class StackFiles(Specs):
             true; same  ->  pass
             true; «a¦b»  ->  fail
             false; «a¦b»  ->  pass
+            get_env("ON", "no") == "yes"; same  ->  pass
+            "a" == "«a¦b»"; same  ->  risk
             get_env("ON", "no") == "yes"; «a¦b»  ->  fail""", verdict)
 
     def test_a_stack_inside_a_stack_makes_its_units_too(self):
