@@ -160,6 +160,12 @@ class ASettingThatWeDoNotKnow(Specs):
             resource: retained = «1>0¦1 > 0»  ->  pass
             terraform: state_policy { keep = true }  ->  pass""", self.verdict)
 
+    def test_also_in_a_removed_block_in_a_resource_named_terraform_or_if_it_only_ends_like_a_known_one(self):
+        for text in (block("removed", "from = aws_s3_bucket.old", block("lifecycle", "destroy = false", "purge = «false¦true»")),
+                     block("locals", "a = «1¦2»") + block("aws_s3_bucket.terraform", "lifecycle { kept = local.a }"),
+                     block("aws_s3_bucket.a", block("lifecycle", "«skip_destroy = true¦»"))):
+            self.assertIn("does not know what the lifecycle setting", self.left_out(ROOT_MODULE + text), text)
+
     def test_nor_if_a_typo_is_corrected(self):
         self.assertEqual("pass", self.verdict("resource: «prevent_destory¦prevent_destroy» = true"))
 
