@@ -77,6 +77,10 @@ class AColumnOfBigQuery(Updates):
             found = self.answer(block("google_bigquery_table.a", f"schema = jsonencode([{columns}])"))
             self.assertEqual(["possible-loss"], [each["kind"] for each in found["not_compared"]], columns)
 
+    def test_is_still_dropped_beside_a_new_description(self):
+        self.assertEqual('drops column "a"', self.loss(
+            'google_bigquery_table; schema = jsonencode([«{ name = "a" }, ¦»{ name = "b"«¦, description = "c"» }])'))
+
     def test_that_a_real_plan_exchanges_in_place_is_still_dropped(self):
         self.assertEqual('drops column "b"', self.with_plan("ab", "ac"))
 
