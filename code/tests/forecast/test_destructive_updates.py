@@ -166,7 +166,11 @@ class AValueThatWipes(Updates):
                 for_each = [1]; content { enabled = false }; }»
                 ->  deletes its backups as point_in_time_recovery.enabled changes
             aws_dynamodb_table; dynamic "point_in_time_recovery" {; for_each = var.x; content { enabled = true }; };
-                tags = { a = "«a¦b»" }  ->  pass""", self.loss)
+                tags = { a = "«a¦b»" }  ->  pass
+            aws_dynamodb_table; «dynamic "point_in_time_recovery" {; for_each = var.x; content { enabled = false };
+                }¦point_in_time_recovery { enabled = false }»  ->  pass
+            google_vertex_ai_rag_engine_config; «rag_managed_db_config {; basic {}; }¦dynamic "rag_managed_db_config" {;
+                for_each = var.x; content {; basic {}; }; }»  ->  pass""", self.loss)
 
     def test_it_does_not_hide_that_another_edit_may_replace_the_object(self):
         found = self.answer(block('variable "x"') + block(
