@@ -88,8 +88,8 @@ class AKeyOfAnOutput(Edited):
 
     def test_that_goes_inside_a_list_may_fail_its_reader(self):
         for keys, verdict in (("k = [{ «a¦b» = 1 }]", "risk"), ("k = [{ a = «1¦2» }]", "pass"),
-                              ("k = [{ a = 1 }«¦, {}»]", "pass")):
-            self.assertEqual(verdict, self.with_use(keys, '"b"\ntags = { a = SITE.k[0].a }'), keys)
+                              ("k = [«¦{ a = 0 }, »{ a = 1, b = 2 }]", "pass")):
+            self.assertEqual(verdict, self.with_use(keys, '"b"\ntags = { for each in SITE.k : each.a => 1 }'), keys)
 
     def test_that_goes_may_fail_a_reader_with_a_computed_key(self):
         self.assertEqual("risk", self.with_use('«prod = "b"¦»', '"b"\ntags = { a = SITE[terraform.workspace] }'))
