@@ -126,13 +126,15 @@ class ACalledModuleMayBeAStack(Doubts):
 class ALookupOfADeletedSecret(Doubts):
     """CI may set each name, so any data source may ask for that of the secret which goes."""
 
-    def is_suspected(self, name):
+    def is_suspected(self, row):
+        name, *more = row.split("; ")
+
         def secret(label, *lines):
             return block(f'variable "{label}"', f'default = "{label}-token"') + block(
                 f"google_secret_manager_secret.{label}", f"secret_id = var.{label}", *lines)
         inner = (secret("mail") + secret("many", 'for_each = toset(["k"])') + f"«{secret('chat')}¦»"
                  + block("data.google_secret_manager_secret_version.d",
-                         f"secret = {name.replace('S.', 'google_secret_manager_secret.')}"))
+                         f"secret = {name.replace('S.', 'google_secret_manager_secret.')}", *more))
         call = block('module "m"', 'source = "./m"', *(f"{each} = var.{each}" for each in ("mail", "many")), "«chat = var.chat¦»")
         root = "".join(block(f'variable "{each}"') for each in ("mail", "many", "chat"))
         return "suspected" if "look" in self.left_out({"main.tf": root + call, "m/main.tf": inner}) else "ruled out"
@@ -141,6 +143,8 @@ class ALookupOfADeletedSecret(Doubts):
         self.agree("""
             S.mail.secret_id  ->  ruled out
             S.mail.id  ->  ruled out
+            S.mail.id; project = var.many  ->  ruled out
+            S.mail.secret_id; version = "latest"  ->  ruled out
             S.many["k"].secret_id  ->  ruled out""", self.is_suspected)
 
     def test_but_not_through_a_condition_a_function_a_computed_key_or_another_attribute(self):
@@ -150,6 +154,9 @@ class ALookupOfADeletedSecret(Doubts):
             S.many[var.mail].secret_id  ->  suspected
             S.mail.labels.other  ->  suspected
             var.mail  ->  suspected""", self.is_suspected)
+
+    def test_nor_if_it_looks_for_that_name_in_another_place(self):
+        self.assertEqual("suspected", self.is_suspected("S.mail.secret_id; project = var.many"))
 
 
 class SuspectedLookups(Committed):
