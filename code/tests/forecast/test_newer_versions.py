@@ -125,6 +125,9 @@ class AMoveFromNullResourceToTerraformData(Specs):
             «triggers¦triggers_replace» = tomap({ a = "1" })  ->  risk
             «triggers = { a = "1" }¦triggers_replace = ["1"]»  ->  risk""", self.verdict)
 
+    def test_changes_it_if_a_trigger_is_sensitive_since_the_move_loses_that_mark(self):
+        self.assertEqual("risk", self.verdict('«triggers¦triggers_replace» = { a = sensitive("1") }'))
+
     def test_passes_even_then_if_no_data_depends_on_it(self):
         self.assertEqual("pass", self.verdict('«triggers = { a = "1" }¦triggers_replace = ["1"]»', user="aws_s3_bucket_policy"))
 
