@@ -159,6 +159,22 @@ class ALookupOfADeletedSecret(Doubts):
         self.assertEqual("suspected", self.is_suspected("S.mail.secret_id; project = var.many"))
 
 
+class ALookupThatNamesOneParameterDirectly(Doubts):
+
+    def is_suspected(self, sibling, *lookup):
+        text = block('variable "a"') + block("aws_ssm_parameter.named", 'name = "/named"') + sibling + block(*lookup)
+        text += block("aws_s3_bucket.a", f"bucket = {lookup[0]}.value")
+        return "may look up" in self.left_out({"main.tf": ROOT_MODULE + text})
+
+    def test_still_doubts_a_sibling_that_is_only_edited(self):
+        self.assertTrue(self.is_suspected(block("aws_ssm_parameter.other", "name = var.a", 'value = "«a¦b»"'),
+                                          "data.aws_ssm_parameter.d", "name = aws_ssm_parameter.named.name"))
+
+    def test_still_doubts_a_deleted_one_if_it_finds_all_below_a_path(self):
+        self.assertTrue(self.is_suspected(f"«{block('aws_ssm_parameter.other', 'name = var.a')}¦»",
+                                          "data.aws_ssm_parameters_by_path.d", "path = aws_ssm_parameter.named.name"))
+
+
 class SuspectedLookups(Committed):
 
     def comment(self, vault, edit, *words, sure=""):

@@ -106,6 +106,9 @@ class ADroppedValue(Edited):
                        "terraform apply -var stage=test«\nterraform apply -var stage=blue¦»"):
             self.assertEqual("pass", self.verdict(script), script)
 
+    def test_nor_if_a_file_that_never_names_terraform_keeps_another_value(self):
+        self.assertEqual("pass", self.verdict("TF_VAR_stage=test make apply«\nTF_VAR_stage=green make apply¦»"))
+
     def test_nor_if_it_moves_to_another_file(self):
         self.assertEqual("pass", self.verdict("«export TF_VAR_stage=green¦. ./values.sh»\nterraform apply",
                                               values="«¦export TF_VAR_stage=green»"))

@@ -224,6 +224,11 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
             told = self.report("«var.size¦lower(var.size)»", written)
             self.assertEqual((True, False), ("may lose data" in told, "unter22" in told), written)
 
+    def test_nor_if_the_code_fails_with_the_value_of_the_file(self):
+        more = block('variable "size"', 'default = "1"') + block("aws_vpc.a", "tags = { a = «var.size¦tonumber(var.size)» }")
+        self.edit("«var.size¦lower(var.size)»", more, files={})
+        self.assertIn("if app/globex.tfvars sets var.size", self.job({"app/globex.tfvars": 'size = "b"'}))
+
     def test_nor_if_it_does_together_with_a_variable_that_the_pipeline_sets(self):
         more = block('variable "size"', 'default = "a"') + block('variable "stage"', 'default = "dev"')
         self.edit('var.size == "a" ? "a" : «var.stage¦"dev"»', more, files={"deploy.sh": "terraform apply -var stage=$STAGE"})
