@@ -91,6 +91,11 @@ def showing(answer: main.ReviewAnswer) -> Iterator[str]:
         sections = main.comment_sections(told, main.report_causes(told, True), True)[""]
         return re.sub(r"[`\\]", "", " ".join(item for _, items in sections for item in items))
 
+    def is_shown(name: str, text: str) -> bool:
+        """A list says the module of all its items once, as in "In module.a, that destroys:"."""
+        lists = re.findall(r"In (module\.\S+?)(?:,| of ).*:\n((?:- .*\n)+)", text)
+        return name in text or any(f"- {name.removeprefix(f'{module}.')}" in items for module, items in lists)
+
     def accepted(stakes: Iterable[main.Stake]) -> tuple[main.Stake, ...]:
         return tuple(each._replace(accepted_by="It is meant.") for each in stakes)
     if answer.changes is None or answer.verdict(True).word == "pass":
@@ -102,7 +107,7 @@ def showing(answer: main.ReviewAnswer) -> Iterator[str]:
     names = {each.address for each in answer.destroyed if main.without_keys(each.address) not in at_stake}
     names |= {"Machines destroyed", "left behind", *(each.stack for each in answer.changes if each.stays_behind)}
     of_pass, of_stop = visible(passing), visible(answer)
-    lacking = sorted(each for each in names if each in of_pass and each not in of_stop)
+    lacking = sorted(each for each in names if each in of_pass and not is_shown(each, of_stop))
     yield f"law 3: only a pass shows {lacking}" if lacking else SHOWN
 
 
