@@ -229,6 +229,26 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         self.edit("«var.size¦lower(var.size)»", more, files={})
         self.assertIn("if app/globex.tfvars sets var.size", self.job({"app/globex.tfvars": 'size = "b"'}))
 
+    def with_files(self, name, *values):
+        """Return the report on an edit of two numbers that are 1, after a job wrote a file for each text."""
+        self.setUp()
+        self.edit(f'"b${{{name}}}"', "".join(block(f'variable "{each}"', "default = 1") for each in ("size", "tier")), files={})
+        return self.job(dict(zip(("app/globex.tfvars", "secrets.tfvars", "app/vars/live.tfvars", "app/ci/more.tfvars"), values)))
+
+    def test_nor_if_the_values_of_two_files_do_together(self):
+        for name in ("«min(var.size, var.tier)¦1»", "«(var.size - 1) * (var.tier - 1)¦0»"):
+            self.assertIn("may lose data", self.with_files(name, "size = 2", "tier = 3"), name)
+
+    def test_whichever_of_them_the_job_passes_last(self):
+        for values in (("size = 2\ntier = 2", "tier = 1"), ("tier = 1", "size = 2\ntier = 2")):
+            self.assertIn("may lose data", self.with_files("«max(var.size - var.tier, 0)¦0»", *values), values)
+
+    def test_up_to_three_files_are_tried_and_more_are_a_risk(self):
+        values = "size = 2", "tier = 3", "size = 4", "color = 5"
+        name = "«var.size¦abs(var.size)» + var.tier"
+        self.assertIn("This change passes", self.with_files(name, *values[:3]))
+        self.assertIn("may lose data", self.with_files(name, *values))
+
     def test_nor_if_it_does_together_with_a_variable_that_the_pipeline_sets(self):
         more = block('variable "size"', 'default = "a"') + block('variable "stage"', 'default = "dev"')
         self.edit('var.size == "a" ? "a" : «var.stage¦"dev"»', more, files={"deploy.sh": "terraform apply -var stage=$STAGE"})
