@@ -126,6 +126,23 @@ class WhatThePlanKnewIsKept(Engine):
         self.root(self.WRITER + thing("b", f"for_each = {self.IS_THERE} ? {{}} : {{ k = 1 }}", "input = each.value"))
         self.stops("each.value, which for_each no longer has for this key")
 
+    def module_that_loses_its_key(self, value):
+        self.setUp()
+        self.root(self.WRITER + call("m", f"for_each = {self.IS_THERE} ? {{}} : {{ k = 1 }}", "v = each.value", "id = local_file.a.id")
+                  + output("o", value) + output("id", "local_file.a.id"),
+                  m=block('variable "v"') + block('variable "id"') + output("o", '"${var.v}-${var.id}"') + output("id", "var.id"))
+
+    def test_an_output_that_needs_such_a_value_is_an_error_and_the_rest_is_stored(self):
+        for value in ('module.m["k"].o', "[for each in module.m : upper(each.o)]", "jsonencode(module.m)"):
+            self.module_that_loses_its_key(value)
+            self.stops("each.value, which for_each no longer has for this key")
+            self.assertEqual(("local_file.a", 40), (self.held(), len(self.value("id"))))
+
+    def test_an_output_of_that_module_instance_that_needs_no_such_value_is_stored(self):
+        self.module_that_loses_its_key('module.m["k"].id')
+        self.done("apply")
+        self.assertEqual(self.value("id"), self.value("o"))
+
 
 class TheFileHoldsTheChanges(Engine):
 
