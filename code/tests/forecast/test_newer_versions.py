@@ -102,11 +102,12 @@ class AReplacementUnderDestroyFalse(Specs):
 class AMoveFromNullResourceToTerraformData(Specs):
     """OpenTofu 1.11.5 and Terraform 1.15.5 have judged each row with known values."""
 
-    def verdict(self, row, versions="", user="aws_s3_bucket"):
+    def verdict(self, row, versions="", user="aws_s3_bucket", **locked):
         moved = block("moved", "from = null_resource.m", "to = terraform_data.m")
-        return self.answer(ROOT_MODULE + requiring(versions) + block("aws_vpc.a") + block('variable "x"', "type = string")
-                           + block('resource "«null_resource¦terraform_data»" "m"', row) + f"«¦{moved}»"
-                           + block(f"{user}.a", "bucket = «null_resource¦terraform_data».m.id"))["verdict"]
+        code = (ROOT_MODULE + requiring(versions) + block("aws_vpc.a") + block('variable "x"', "type = string")
+                + block('resource "«null_resource¦terraform_data»" "m"', row) + f"«¦{moved}»"
+                + block(f"{user}.a", "bucket = «null_resource¦terraform_data».m.id"))
+        return self.answer({"main.tf": code, **locked})["verdict"]
 
     def test_keeps_the_object_whose_triggers_stay_the_same_strings(self):
         self.agree("""
@@ -133,6 +134,11 @@ class AMoveFromNullResourceToTerraformData(Specs):
 
     def test_stays_a_risk_if_required_version_allows_no_version_that_can_do_it(self):
         self.assertEqual("risk", self.verdict("«¦input = 1»", "~> 1.5.0"))
+
+    def test_needs_one_minor_version_more_of_opentofu_than_of_terraform(self):
+        for versions, locked, verdict in (("~> 1.9.0", BY_TERRAFORM, "pass"), ("~> 1.9.0", BY_OPENTOFU, "risk"),
+                                          ("~> 1.10.0", BY_OPENTOFU, "pass"), (">= 1.6", BY_OPENTOFU, "pass")):
+            self.assertEqual(verdict, self.verdict("«¦input = 1»", versions, **locked), (versions, locked))
 
 
 class ASettingThatWeDoNotKnow(Specs):
