@@ -128,7 +128,8 @@ class WhatThePlanKnewIsKept(Engine):
 
     def module_that_loses_its_key(self, value):
         self.setUp()
-        self.root(self.WRITER + call("m", f"for_each = {self.IS_THERE} ? {{}} : {{ k = 1 }}", "v = each.value", "id = local_file.a.id")
+        keys = f"for_each = {self.IS_THERE} ? {{}} : {{ k = 1 }}"
+        self.root(self.WRITER + call("m", keys, "v = each.value", "id = local_file.a.id")
                   + output("o", value) + output("id", "local_file.a.id"),
                   m=block('variable "v"') + block('variable "id"') + output("o", '"${var.v}-${var.id}"') + output("id", "var.id"))
 
