@@ -129,6 +129,16 @@ class AMoveFromNullResourceToTerraformData(Specs):
     def test_changes_it_if_a_trigger_is_sensitive_since_the_move_loses_that_mark(self):
         self.assertEqual("risk", self.verdict('«triggers¦triggers_replace» = { a = sensitive("1") }'))
 
+    def moved_with(self, triggers, more=""):
+        moved = block("moved", "from = null_resource.m", "to = terraform_data.m")
+        return self.answer(ROOT_MODULE + block('resource "«null_resource¦terraform_data»" "m"', triggers) + f"«¦{moved}»" + more)
+
+    def test_shows_no_sensitive_trigger_that_goes(self):
+        secret = block('variable "s"', 'default = "pw7x"', "sensitive = true")
+        for triggers in ('{ a = sensitive("pw7x") }', "{ a = var.s }", 'sensitive({ a = "pw7x" })'):
+            found = self.moved_with(f"«triggers = {triggers}¦»", secret)
+            self.assertEqual((1, False), (len(found["changes"]), "pw7x" in str(found)), triggers)
+
     def test_passes_even_then_if_no_data_depends_on_it(self):
         self.assertEqual("pass", self.verdict('«triggers = { a = "1" }¦triggers_replace = ["1"]»', user="aws_s3_bucket_policy"))
 
