@@ -139,6 +139,18 @@ class AMoveFromNullResourceToTerraformData(Specs):
             found = self.moved_with(f"«triggers = {triggers}¦»", secret)
             self.assertEqual((1, False), (len(found["changes"]), "pw7x" in str(found)), triggers)
 
+    def watched(self, trigger):
+        more = (block("random_password.p") + block("aws_ssm_parameter.p", 'value = "v"') + block("locals", "p = random_password.p.result")
+                + block("aws_s3_bucket.a", "lifecycle { replace_triggered_by = [«null_resource¦terraform_data».m] }"))
+        return self.moved_with(f"«triggers¦triggers_replace» = {{ a = {trigger} }}", more)["verdict"]
+
+    def test_may_update_it_if_a_trigger_has_a_reference_since_a_provider_can_mark_that(self):
+        self.agree("""
+            sha1(random_password.p.result)  ->  risk
+            "${local.p}x"  ->  risk
+            aws_ssm_parameter.p.value  ->  risk
+            upper("v")  ->  pass""", self.watched)
+
     def test_passes_even_then_if_no_data_depends_on_it(self):
         self.assertEqual("pass", self.verdict('«triggers = { a = "1" }¦triggers_replace = ["1"]»', user="aws_s3_bucket_policy"))
 
