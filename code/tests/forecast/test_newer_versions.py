@@ -159,7 +159,8 @@ class AMoveFromNullResourceToTerraformData(Specs):
 
     def test_needs_one_minor_version_more_of_opentofu_than_of_terraform(self):
         for versions, locked, verdict in (("~> 1.9.0", BY_TERRAFORM, "pass"), ("~> 1.9.0", BY_OPENTOFU, "risk"),
-                                          ("~> 1.10.0", BY_OPENTOFU, "pass"), (">= 1.6", BY_OPENTOFU, "pass")):
+                                          ("~> 1.9.0", {}, "risk"), ("~> 1.10.0", BY_OPENTOFU, "pass"),
+                                          (">= 1.6", BY_OPENTOFU, "pass")):
             self.assertEqual(verdict, self.verdict("«¦input = 1»", versions, **locked), (versions, locked))
 
 
