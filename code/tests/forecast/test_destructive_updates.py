@@ -172,6 +172,19 @@ class AValueThatWipes(Updates):
             google_vertex_ai_rag_engine_config; «rag_managed_db_config {; basic {}; }¦dynamic "rag_managed_db_config" {;
                 for_each = var.x; content {; basic {}; }; }»  ->  pass""", self.loss)
 
+    def test_but_a_harmful_value_in_its_content_counts(self):
+        self.agree("""
+            aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
+                for_each = var.x; content { enabled = false }; }»
+                ->  deletes its backups as point_in_time_recovery.enabled may change
+            google_redis_instance; «persistence_config { persistence_mode = "RDB" }¦dynamic "persistence_config" {;
+                for_each = var.x; content { persistence_mode = "DISABLED" }; }»
+                ->  deletes its backups as persistence_config.persistence_mode may change
+            aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
+                for_each = var.x; content { enabled = point_in_time_recovery.value }; }»  ->  pass
+            google_redis_instance; dynamic "persistence_config" {; for_each = «var.x¦toset(var.x)»;
+                content { persistence_mode = "DISABLED" }; }  ->  pass""", self.loss)
+
     def test_it_does_not_hide_that_another_edit_may_replace_the_object(self):
         found = self.answer(block('variable "x"') + block(
             "aws_db_instance.a", "backup_retention_period = «7¦0»", 'kms_key_id = «"a"¦var.x»'))
