@@ -158,6 +158,24 @@ class ALookupOfADeletedSecret(Doubts):
     def test_nor_if_it_looks_for_that_name_in_another_place(self):
         self.assertEqual("suspected", self.is_suspected("S.mail.secret_id; project = var.many"))
 
+    def parameter(self, row):
+        """Each row has the attribute that the data source names, its region, and that of the named parameter."""
+        attribute, *regions = row.split()
+        asked, own = ("" if each == "-" else f'region = "{each}"' for each in regions)
+        code = (block('variable "a"') + block('variable "b"') + block("aws_ssm_parameter.stays", "name = var.a", own)
+                + "«" + block("aws_ssm_parameter.goes", "name = var.b", asked) + "¦»"
+                + block("data.aws_ssm_parameter.d", f"name = aws_ssm_parameter.stays.{attribute}", asked))
+        return "suspected" if "look" in self.left_out({"main.tf": code}) else "ruled out"
+
+    def test_whichever_of_the_two_blocks_names_its_place_and_even_by_an_id_that_is_just_a_name(self):
+        self.agree("""
+            name - eu-west-1  ->  suspected
+            id eu-west-1 -  ->  suspected
+            id - eu-west-1  ->  suspected
+            arn eu-west-1 -  ->  ruled out
+            id - -  ->  ruled out
+            name eu-west-1 eu-west-1  ->  ruled out""", self.parameter)
+
 
 class ALookupThatNamesOneParameterDirectly(Doubts):
 
