@@ -85,6 +85,12 @@ class ARetiredEnvironment(Checked):
             found = self.without_dev(layout, {name: '«bucket = "s"\nkey = "k"¦»'})
             self.assertIn("state", [each["kind"] for each in found["not_compared"]], name)
 
+    def test_hides_no_job_that_switches_from_its_backend_file_to_another(self):
+        init = "terraform init -backend-config={}.s3.tfbackend\n".format
+        apply = "terraform apply -var-file=prod.tfvars\n"
+        for script, verdict in ((init("«dev¦prod»") + apply, "risk"), (f"«{init('dev')}¦»{init('prod')}{apply}", "pass")):
+            self.assertEqual(verdict, self.without_dev(self.LAYOUTS[2], {"deploy.sh": script})["verdict"], script)
+
     def test_hides_no_edit_of_another_backend_file(self):
         for keys in ({"prod": "«prod¦other»"}, {"prod": "«prod¦uat»", "uat": "«uat¦prod»"}, {"dr": "«dr¦other»"}):
             self.assertIn("state", [each["kind"] for each in self.without_dev(self.LAYOUTS[0], **keys)["not_compared"]], keys)
