@@ -140,7 +140,8 @@ class AMoveFromNullResourceToTerraformData(Specs):
             self.assertEqual((1, False), (len(found["changes"]), "pw7x" in str(found)), triggers)
 
     def watched(self, trigger):
-        more = (block("random_password.p") + block("aws_ssm_parameter.p", 'value = "v"') + block("locals", "p = random_password.p.result")
+        more = (block("random_password.p") + block("aws_ssm_parameter.p", 'value = "v"')
+                + block("locals", "p = random_password.p.result")
                 + block("aws_s3_bucket.a", "lifecycle { replace_triggered_by = [«null_resource¦terraform_data».m] }"))
         return self.moved_with(f"«triggers¦triggers_replace» = {{ a = {trigger} }}", more)["verdict"]
 
