@@ -88,7 +88,8 @@ class ARetiredEnvironment(Checked):
     def test_hides_no_job_that_switches_from_its_backend_file_to_another(self):
         init = "terraform init -backend-config={}.s3.tfbackend\n".format
         apply = "terraform apply -var-file=prod.tfvars\n"
-        for script, verdict in ((init("«dev¦prod»") + apply, "risk"), (f"«{init('dev')}¦»{init('prod')}{apply}", "pass")):
+        for script, verdict in ((init("«dev¦prod»") + apply, "risk"), (f"«{init('dev')}¦»{init('prod')}{apply}", "pass"),
+                                (init("«dev¦$STAGE»") + apply, "pass")):
             self.assertEqual(verdict, self.without_dev(self.LAYOUTS[2], {"deploy.sh": script})["verdict"], script)
 
     def test_hides_no_edit_of_another_backend_file(self):
