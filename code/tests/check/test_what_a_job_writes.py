@@ -229,11 +229,13 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         self.edit("«var.size¦lower(var.size)»", more, files={})
         self.assertIn("if app/globex.tfvars sets var.size", self.job({"app/globex.tfvars": 'size = "b"'}))
 
-    def with_files(self, name, *values):
-        """Return the report on an edit of two numbers that are 1, after a job wrote a file for each text."""
+    def with_files(self, name, *values, more=()):
+        """Return the report on an edit of two numbers that are 1, after a job wrote a file for each text, and more."""
         self.setUp()
-        self.edit(f'"b${{{name}}}"', "".join(block(f'variable "{each}"', "default = 1") for each in ("size", "tier")), files={})
-        return self.job(dict(zip(("app/globex.tfvars", "secrets.tfvars", "app/vars/live.tfvars", "app/ci/more.tfvars"), values)))
+        self.edit(f'"b${{{name}}}"', "".join(block(f'variable "{each}"', "default = 1") for each in ("size", "tier")),
+                  files={"other/main.tf": ROOT_MODULE + block("aws_vpc.a")})
+        paths = "app/globex.tfvars", "secrets.tfvars", "app/vars/live.tfvars", "app/ci/more.tfvars"
+        return self.job(dict(zip(paths, values)) | dict(more))
 
     def test_nor_if_the_values_of_two_files_do_together(self):
         for name in ("«min(var.size, var.tier)¦1»", "«(var.size - 1) * (var.tier - 1)¦0»"):
@@ -248,6 +250,21 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         name = "«var.size¦abs(var.size)» + var.tier"
         self.assertIn("This change passes", self.with_files(name, *values[:3]))
         self.assertIn("may lose data", self.with_files(name, *values))
+
+    def test_a_file_that_terraform_loads_by_itself_is_tried_with_them(self):
+        for written in ({"app/ci.auto.tfvars": "tier = 7431"}, {"app/terraform.tfvars": "tier = 7431"},
+                        {"app/ci.auto.tfvars.json": '{"tier": 7431}'}, {"app/ci.auto.tfvars": "tier = = 7431"}):
+            told = self.with_files("«min(var.size, var.tier)¦1»", "size = 2", more=written)
+            self.assertEqual((True, False), ("may lose data" in told, "7431" in told), written)
+
+    def test_an_edit_that_is_harmless_with_that_file_too_passes(self):
+        for written in ({"app/ci.auto.tfvars": "tier = 3"}, {"app/override.tf": block('variable "tier"', "default = 3")}):
+            told = self.with_files("«var.size¦abs(var.size)» + var.tier", "size = 2", more=written)
+            self.assertIn("This change passes", told, written)
+
+    def test_a_file_that_another_stack_loads_by_itself_is_not_tried(self):
+        told = self.with_files("«min(var.size, var.tier)¦1»", "size = 2", more={"other/ci.auto.tfvars": "tier = 3"})
+        self.assertIn("This change passes", told)
 
     def test_nor_if_it_does_together_with_a_variable_that_the_pipeline_sets(self):
         more = block('variable "size"', 'default = "a"') + block('variable "stage"', 'default = "dev"')
