@@ -213,72 +213,15 @@ class AVariableThatAnUnreadTfvarsFileSetsMayHaveAnyValue(InAJob):
         told = self.report('«var.token¦"a"»', {"app/secrets.tfvars": 'token = "b"'}, variable="token")
         self.assertIn("may lose data", told)
 
-    def test_an_edit_passes_if_it_changes_nothing_with_the_default_nor_with_the_value_of_the_file(self):
-        for name in ("«var.size¦lower(var.size)»", "«var.size¦trimspace(var.size)»", '«var.size¦format("%s", lower(var.size))»'):
+    def test_even_an_edit_that_changes_nothing_with_the_value_of_the_file_is_a_risk(self):
+        for name in ("«var.size¦lower(var.size)»", "«var.size¦trimspace(var.size)»"):
             told = self.report(name, {"app/globex.tfvars": 'size = "hunter22"'})
-            self.assertEqual((True, False), ("This change passes" in told, "hunter22" in told), name)
+            self.assertEqual((True, False), ("may lose data" in told, "hunter22" in told), name)
 
-    def test_but_not_if_the_value_of_any_file_makes_a_difference(self):
-        for written in ({"app/globex.tfvars": 'size = "Hunter22"'},
-                        {"app/globex.tfvars": 'size = "b"', "secrets.tfvars": 'size = "Hunter22"'}):
-            told = self.report("«var.size¦lower(var.size)»", written)
-            self.assertEqual((True, False), ("may lose data" in told, "unter22" in told), written)
-
-    def test_nor_if_the_code_fails_with_the_value_of_the_file(self):
-        more = block('variable "size"', 'default = "1"') + block("aws_vpc.a", "tags = { a = «var.size¦tonumber(var.size)» }")
-        self.edit("«var.size¦lower(var.size)»", more, files={})
-        self.assertIn("if app/globex.tfvars sets var.size", self.job({"app/globex.tfvars": 'size = "b"'}))
-
-    def with_files(self, name, *values, more=()):
-        """Return the report on an edit of two numbers that are 1, after a job wrote a file for each text, and more."""
-        self.setUp()
-        self.edit(f'"b${{{name}}}"', "".join(block(f'variable "{each}"', "default = 1") for each in ("size", "tier")),
-                  files={"other/main.tf": ROOT_MODULE + block("aws_vpc.a")})
-        paths = "app/globex.tfvars", "secrets.tfvars", "app/vars/live.tfvars", "app/ci/more.tfvars"
-        return self.job(dict(zip(paths, values)) | dict(more))
-
-    def test_nor_if_the_values_of_two_files_do_together(self):
-        for name in ("«min(var.size, var.tier)¦1»", "«(var.size - 1) * (var.tier - 1)¦0»"):
-            self.assertIn("may lose data", self.with_files(name, "size = 2", "tier = 3"), name)
-
-    def test_whichever_of_them_the_job_passes_last(self):
-        for values in (("size = 2\ntier = 2", "tier = 1"), ("tier = 1", "size = 2\ntier = 2")):
-            self.assertIn("may lose data", self.with_files("«max(var.size - var.tier, 0)¦0»", *values), values)
-
-    def test_up_to_three_files_are_tried_and_more_are_a_risk(self):
-        values = "size = 2", "tier = 3", "size = 4", "color = 5"
-        name = "«var.size¦abs(var.size)» + var.tier"
-        self.assertIn("This change passes", self.with_files(name, *values[:3]))
-        self.assertIn("may lose data", self.with_files(name, *values))
-
-    def test_a_file_that_terraform_loads_by_itself_is_tried_with_them(self):
-        for written in ({"app/ci.auto.tfvars": "tier = 7431"}, {"app/terraform.tfvars": "tier = 7431"},
-                        {"app/ci.auto.tfvars.json": '{"tier": 7431}'}, {"app/ci.auto.tfvars": "tier = = 7431"}):
-            told = self.with_files("«min(var.size, var.tier)¦1»", "size = 2", more=written)
-            self.assertEqual((True, False), ("may lose data" in told, "7431" in told), written)
-
-    def test_an_edit_that_is_harmless_with_that_file_too_passes(self):
-        for written in ({"app/ci.auto.tfvars": "tier = 3"}, {"app/override.tf": block('variable "tier"', "default = 3")}):
-            told = self.with_files("«var.size¦abs(var.size)» + var.tier", "size = 2", more=written)
-            self.assertIn("This change passes", told, written)
-
-    def test_a_file_that_another_stack_loads_by_itself_is_not_tried(self):
-        told = self.with_files("«min(var.size, var.tier)¦1»", "size = 2", more={"other/ci.auto.tfvars": "tier = 3"})
-        self.assertIn("This change passes", told)
-
-    def test_nor_if_it_does_together_with_a_variable_that_the_pipeline_sets(self):
-        more = block('variable "size"', 'default = "a"') + block('variable "stage"', 'default = "dev"')
-        self.edit('var.size == "a" ? "a" : «var.stage¦"dev"»', more, files={"deploy.sh": "terraform apply -var stage=$STAGE"})
-        self.assertIn("may lose data", self.job({"app/globex.tfvars": 'size = "b"'}))
-
-    def test_nor_if_it_changes_an_output_that_another_stack_reads(self):
-        reader = block("data.terraform_remote_state.a", 'backend = "local"', 'config = { path = "../base/terraform.tfstate" }')
-        reader += block("aws_s3_bucket.b", "bucket = data.terraform_remote_state.a.outputs.o")
-        base = block("terraform", 'backend "local" {}') + block('variable "size"', 'default = "a"')
-        files = {"base/main.tf": base + block('output "o"', "value = «var.size¦lower(var.size)»"),
-                 "user/main.tf": ROOT_MODULE + reader}
-        for written, told in (("B", "may lose data"), ("b", "This change passes")):
-            self.assertIn(told, self.report('"a"', {"base/globex.tfvars": f'size = "{written}"'}, files=files))
+    def test_so_is_one_that_needs_the_values_of_two_files_together(self):
+        self.edit('"b${«min(var.size, var.tier)¦1»}"',
+                  "".join(block(f'variable "{each}"', "default = 1") for each in ("size", "tier")), files={})
+        self.assertIn("may lose data", self.job({"app/globex.tfvars": "size = 2", "secrets.tfvars": "tier = 3"}))
 
     def test_the_file_of_another_stack_or_another_variable_changes_nothing(self):
         for written in ({"other/globex.tfvars": 'size = "b"'}, {"app/globex.tfvars": 'color = "b"'}):
