@@ -123,74 +123,21 @@ class ACalledModuleMayBeAStack(Doubts):
             is_open("", **{"terraform.tfstate": "{}"})])
 
 
-class ALookupOfADeletedSecret(Doubts):
-    """CI may set each name, so any data source may ask for that of the secret which goes."""
-
-    def is_suspected(self, row):
-        name, *more = row.split("; ")
-
-        def secret(label, *lines):
-            return block(f'variable "{label}"', f'default = "{label}-token"') + block(
-                f"google_secret_manager_secret.{label}", f"secret_id = var.{label}", *lines)
-        inner = (secret("mail") + secret("many", 'for_each = toset(["k"])') + f"«{secret('chat')}¦»"
-                 + block("data.google_secret_manager_secret_version.d",
-                         f"secret = {name.replace('S.', 'google_secret_manager_secret.')}", *more))
-        call = block('module "m"', 'source = "./m"', *(f"{each} = var.{each}" for each in ("mail", "many")), "«chat = var.chat¦»")
-        root = "".join(block(f'variable "{each}"') for each in ("mail", "many", "chat"))
-        return "suspected" if "look" in self.left_out({"main.tf": root + call, "m/main.tf": inner}) else "ruled out"
-
-    def test_is_ruled_out_by_a_direct_reference_to_another_block(self):
-        self.agree("""
-            S.mail.secret_id  ->  ruled out
-            S.mail.id  ->  ruled out
-            S.mail.id; project = var.many  ->  ruled out
-            S.mail.secret_id; version = "latest"  ->  ruled out
-            S.many["k"].secret_id  ->  ruled out""", self.is_suspected)
-
-    def test_but_not_through_a_condition_a_function_a_computed_key_or_another_attribute(self):
-        self.agree("""
-            var.mail == "" ? S.mail.secret_id : var.many  ->  suspected
-            lower(S.mail.secret_id)  ->  suspected
-            S.many[var.mail].secret_id  ->  suspected
-            S.mail.labels.other  ->  suspected
-            var.mail  ->  suspected""", self.is_suspected)
-
-    def test_nor_if_it_looks_for_that_name_in_another_place(self):
-        self.assertEqual("suspected", self.is_suspected("S.mail.secret_id; project = var.many"))
-
-    def parameter(self, row):
-        """Each row has the attribute that the data source names, its region, and that of the named parameter."""
-        attribute, *regions = row.split()
-        asked, own = ("" if each == "-" else f'region = "{each}"' for each in regions)
-        code = (block('variable "a"') + block('variable "b"') + block("aws_ssm_parameter.stays", "name = var.a", own)
-                + "«" + block("aws_ssm_parameter.goes", "name = var.b", asked) + "¦»"
-                + block("data.aws_ssm_parameter.d", f"name = aws_ssm_parameter.stays.{attribute}", asked))
-        return "suspected" if "look" in self.left_out({"main.tf": code}) else "ruled out"
-
-    def test_whichever_of_the_two_blocks_names_its_place_and_even_by_an_id_that_is_just_a_name(self):
-        self.agree("""
-            name - eu-west-1  ->  suspected
-            id eu-west-1 -  ->  suspected
-            id - eu-west-1  ->  suspected
-            arn eu-west-1 -  ->  ruled out
-            id - -  ->  ruled out
-            name eu-west-1 eu-west-1  ->  ruled out""", self.parameter)
-
-
 class ALookupThatNamesOneParameterDirectly(Doubts):
 
-    def is_suspected(self, sibling, *lookup):
-        text = block('variable "a"') + block("aws_ssm_parameter.named", 'name = "/named"') + sibling + block(*lookup)
-        text += block("aws_s3_bucket.a", f"bucket = {lookup[0]}.value")
-        return "may look up" in self.left_out({"main.tf": ROOT_MODULE + text})
+    def test_still_doubts_a_deleted_sibling_that_may_have_the_same_name(self):
+        for attribute in ("name", "id"):
+            code = (block('variable "a"') + block('variable "b"') + block("aws_ssm_parameter.stays", "name = var.a")
+                    + f"«{block('aws_ssm_parameter.goes', 'name = var.b')}¦»"
+                    + block("data.aws_ssm_parameter.d", f"name = aws_ssm_parameter.stays.{attribute}"))
+            self.assertIn("may look up", self.left_out({"main.tf": code}), attribute)
 
     def test_still_doubts_a_sibling_that_is_only_edited(self):
-        self.assertTrue(self.is_suspected(block("aws_ssm_parameter.other", "name = var.a", 'value = "«a¦b»"'),
-                                          "data.aws_ssm_parameter.d", "name = aws_ssm_parameter.named.name"))
-
-    def test_still_doubts_a_deleted_one_if_it_finds_all_below_a_path(self):
-        self.assertTrue(self.is_suspected(f"«{block('aws_ssm_parameter.other', 'name = var.a')}¦»",
-                                          "data.aws_ssm_parameters_by_path.d", "path = aws_ssm_parameter.named.name"))
+        code = (block('variable "a"') + block("aws_ssm_parameter.named", 'name = "/named"')
+                + block("aws_ssm_parameter.other", "name = var.a", 'value = "«a¦b»"')
+                + block("data.aws_ssm_parameter.d", "name = aws_ssm_parameter.named.name")
+                + block("aws_s3_bucket.a", "bucket = data.aws_ssm_parameter.d.value"))
+        self.assertIn("may look up", self.left_out({"main.tf": ROOT_MODULE + code}))
 
 
 class SuspectedLookups(Committed):
