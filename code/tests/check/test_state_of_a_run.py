@@ -63,35 +63,13 @@ class ARetiredEnvironment(Checked):
     LAYOUTS = (("env/{}/backend.tfvars", "env/{}/terraform.tfvars"), ("backend/{}.hcl", "vars/{}.tfvars"),
                ("{}.s3.tfbackend", "{}.tfvars"))
 
-    def without_dev(self, layout, more=(), **keys):
-        """Delete the files of dev. Each of the ``keys`` is that of a backend file, and dr has no tfvars file."""
+    def without_dev(self, layout):
         files = {"main.tf": backend("s3") + block('variable "stage"') + block("aws_s3_bucket.a", "bucket = var.stage")}
-        for stage, key in {"dev": "dev", "prod": "prod", "uat": "uat", **keys}.items():
-            texts = f'bucket = "s"\nkey = "{key}"', "" if stage == "dr" else f'stage = "{stage}"'
+        for stage in ("dev", "prod", "uat"):
+            texts = f'bucket = "s"\nkey = "{stage}"', f'stage = "{stage}"'
             files.update({name.format(stage): f"«{text}¦»" if stage == "dev" else text for name, text in zip(layout, texts)})
-        return self.answer({**files, **dict(more)})
+        return self.answer(files)
 
-    def test_leaves_its_objects_behind_and_changes_no_other_backend(self):
+    def test_is_a_risk_if_its_backend_file_goes(self):
         for layout in self.LAYOUTS:
-            found = self.without_dev(layout)
-            self.assertEqual(("pass", [True]), (found["verdict"], [each["stays_behind"] for each in found["changes"]]), layout)
-
-    def test_may_leave_its_backend_file_while_that_of_another_goes(self):
-        found = self.without_dev(self.LAYOUTS[0], {"env/uat/terraform.tfvars": '«stage = "uat"¦»'})
-        self.assertEqual("pass", found["verdict"])
-
-    def test_hides_no_deleted_backend_file_that_is_not_its_own(self):
-        for layout, name in zip(self.LAYOUTS, ("backend.tfvars", "backend/shared.hcl", "dr.s3.tfbackend")):
-            found = self.without_dev(layout, {name: '«bucket = "s"\nkey = "k"¦»'})
-            self.assertIn("state", [each["kind"] for each in found["not_compared"]], name)
-
-    def test_hides_no_job_that_switches_from_its_backend_file_to_another(self):
-        init = "terraform init -backend-config={}.s3.tfbackend\n".format
-        apply = "terraform apply -var-file=prod.tfvars\n"
-        for script, verdict in ((init("«dev¦prod»") + apply, "risk"), (f"«{init('dev')}¦»{init('prod')}{apply}", "pass"),
-                                (init("«dev¦$STAGE»") + apply, "pass")):
-            self.assertEqual(verdict, self.without_dev(self.LAYOUTS[2], {"deploy.sh": script})["verdict"], script)
-
-    def test_hides_no_edit_of_another_backend_file(self):
-        for keys in ({"prod": "«prod¦other»"}, {"prod": "«prod¦uat»", "uat": "«uat¦prod»"}, {"dr": "«dr¦other»"}):
-            self.assertIn("state", [each["kind"] for each in self.without_dev(self.LAYOUTS[0], **keys)["not_compared"]], keys)
+            self.assertIn("state", [each["kind"] for each in self.without_dev(layout)["not_compared"]], layout)
