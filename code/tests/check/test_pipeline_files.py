@@ -114,6 +114,56 @@ class ADroppedValue(Edited):
                                               values="«¦export TF_VAR_stage=green»"))
 
 
+class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
+    FILES = {"app/main.tf": AnExchangedValue.STACK + block('variable "size"', "default = 1"),
+             "app/env/prod/terraform.tfvars": 'stage = "prod"', "app/uat.tfvars": 'stage = "uat"«¦\nsize = 2»',
+             "app/env/dev/terraform.tfvars": '«stage = "dev"¦»', "app/common.tfvars": "«size = 1¦»"}
+
+    def is_reported(self, options, added="", text='stage = "dev"', script="terraform apply -var-file={}", more=()):
+        files = {**self.FILES, "deploy.sh": script.format(options), **dict(more)}
+        return "deploy.sh" in self.left_out(files | ({f"app/{added}": f"«¦{text}»"} if added else {}))
+
+    def test_a_switch_to_a_file_that_exists_already_is_a_risk_however_it_is_spelled(self):
+        for path in ("uat.tfvars", "env/prod/terraform.tfvars", "./env/prod/terraform.tfvars", '"$PWD/uat.tfvars"',
+                     "env/$STAGE/terraform.tfvars", "$STAGE.tfvars", "../app/env/dev/../prod/terraform.tfvars"):
+            self.assertTrue(self.is_reported(f"«env/dev/terraform.tfvars¦{path}»"), path)
+
+    def test_also_if_the_change_adds_another_file_of_that_name(self):
+        for folder in ("prod", "$STAGE"):
+            self.assertTrue(self.is_reported(f"env/«dev¦{folder}»/terraform.tfvars", "env/qa/terraform.tfvars"), folder)
+
+    def test_also_if_another_job_passes_that_file_already(self):
+        script = ("terraform apply -var-file=«env/dev/terraform¦uat».tfvars{0}\n"
+                  "terraform apply -var-file=uat.tfvars{0}")
+        self.assertTrue(self.is_reported("« -var-file=common.tfvars¦»", "common.auto.tfvars", "size = 1", script))
+
+    def test_a_job_may_follow_its_file_to_a_new_path(self):
+        for path in ("env/test/terraform.tfvars", "./env/test/terraform.tfvars", "$TOP/app/env/test/terraform.tfvars",
+                     "/workspace/app/env/test/terraform.tfvars"):
+            self.assertFalse(self.is_reported(f"«env/dev/terraform.tfvars¦{path}»", "env/test/terraform.tfvars"), path)
+
+    def test_even_if_a_stack_in_which_it_does_not_run_has_that_path_already(self):
+        other = {"db/main.tf": AnExchangedValue.STACK, "db/dev.tfvars": 'stage = "dev"'}
+        self.assertEqual([False, True], [
+            self.is_reported("«env/dev/terraform¦dev».tfvars", "dev.tfvars", script=script, more=other)
+            for script in ("terraform -chdir=app apply -var-file={}", "terraform -chdir=$STACK apply -var-file={}")])
+
+    def test_a_job_may_stop_naming_a_file_that_terraform_now_loads_by_itself(self):
+        for options in ("env/prod/terraform.tfvars« -var-file=common.tfvars¦»", "uat.tfvars« -var-file=common.tfvars¦»"):
+            self.assertFalse(self.is_reported(options, "common.auto.tfvars", "size = 1"), options)
+
+    def test_but_not_one_whose_variables_no_new_file_sets(self):
+        for added in ((), ("other.auto.tfvars", 'stage = "a"'), ("sizes.tfvars", "size = 1")):
+            self.assertTrue(self.is_reported("uat.tfvars« -var-file=common.tfvars¦»", *added), added)
+            self.assertTrue(self.is_reported("", *added, script="terraform apply« -var-file=common.tfvars¦»"), added)
+
+    def test_nor_one_that_is_only_edited(self):
+        self.assertTrue(self.is_reported("env/prod/terraform.tfvars« -var-file=uat.tfvars¦»", "a.auto.tfvars", 'stage = "a"\nsize = 1'))
+
+    def test_a_job_may_go_together_with_its_file(self):
+        self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
+
+
 class TheWorkOnAScript(Committed):
 
     def test_a_quote_that_ends_on_a_later_line_is_not_searched_in_every_way(self):
