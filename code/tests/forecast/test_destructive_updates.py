@@ -172,7 +172,7 @@ class AValueThatWipes(Updates):
             google_vertex_ai_rag_engine_config; «rag_managed_db_config {; basic {}; }¦dynamic "rag_managed_db_config" {;
                 for_each = var.x; content {; basic {}; }; }»  ->  pass""", self.loss)
 
-    def test_but_a_harmful_value_in_its_content_counts(self):
+    def test_but_a_harmful_unknown_or_missing_value_in_its_content_counts(self):
         self.agree("""
             aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
                 for_each = var.x; content { enabled = false }; }»
@@ -181,7 +181,17 @@ class AValueThatWipes(Updates):
                 for_each = var.x; content { persistence_mode = "DISABLED" }; }»
                 ->  deletes its backups as persistence_config.persistence_mode may change
             aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
-                for_each = var.x; content { enabled = point_in_time_recovery.value }; }»  ->  pass
+                for_each = var.x; content { enabled = point_in_time_recovery.value }; }»
+                ->  deletes its backups as point_in_time_recovery.enabled may change
+            aws_dynamodb_table; «point_in_time_recovery { enabled = true }¦dynamic "point_in_time_recovery" {;
+                for_each = var.x; content { enabled = null }; }»
+                ->  deletes its backups as point_in_time_recovery.enabled may change
+            google_redis_instance; «persistence_config { persistence_mode = "RDB" }¦dynamic "persistence_config" {;
+                for_each = var.x; content { rdb_snapshot_period = "ONE_HOUR" }; }»
+                ->  deletes its backups as persistence_config.persistence_mode may change
+            google_vertex_ai_rag_engine_config; «rag_managed_db_config {; basic {}; }¦dynamic "rag_managed_db_config" {;
+                for_each = var.x; content {; unprovisioned {}; }; }»
+                ->  empties or overwrites it as rag_managed_db_config.unprovisioned may change
             google_redis_instance; dynamic "persistence_config" {; for_each = «var.x¦toset(var.x)»;
                 content { persistence_mode = "DISABLED" }; }  ->  pass""", self.loss)
 
