@@ -29,6 +29,33 @@ def read(text):
 
 class WhatItSays(unittest.TestCase):
 
+    def test_a_comment_in_a_printed_value_is_no_heading(self):
+        comments = ("# app.example.com must point to the load balancer", "# app.example.com will be created by hand",
+                    '# backend.tf for the other stacks\n        data "terraform_remote_state" "net" {',
+                    '# aws_vpc.a is ours\n        resource "aws_vpc" "a" {', "# aws_vpc.a will be destroyed")
+        values = [form.format(each) for each in comments
+                  for form in ("<<-EOT\n        {}\n    EOT", "[\n      + <<-EOT\n        {}\n        EOT,\n    ]")]
+        values += [f'"{comments[1]}"', f'"a" -> "see {comments[0]}"', f'[\n      + "{comments[4]}",\n    ]']
+        for value in values:
+            for start, count in ((printed("x.y will be updated in-place"), 1), ("", 0)):
+                plan = read(f"{start}{total(change=count)}\nChanges to Outputs:\n  + o = {value}\n")
+                self.assertEqual((False, count), (plan.source.is_cut_off, len(plan.changes)), value)
+
+    def test_a_heading_behind_such_a_value_is_one(self):
+        for end in ("EOT\n", "Terraform will perform the following actions:\n"):
+            plan = read(f"o = <<EOT\n# a.b has changed\n{end}" + printed("x.y will be destroyed") + total(destroy=1))
+            self.assertEqual((["x.y"], []), ([each.name for each in plan.changes], plan.drift))
+
+    def test_nor_is_a_comment_that_another_command_has_printed(self):
+        for comment in ('# backend.tf for the other stacks\nresource "x" "y" {', "# example.com must point to us"):
+            plan = read(f"{comment}\n" + printed("x.y will be updated in-place") + total(change=1))
+            self.assertEqual((False, ["x.y"]), (plan.source.is_cut_off, [each.name for each in plan.changes]))
+
+    def test_an_unknown_heading_counts_in_a_module_with_a_key_and_in_a_text_of_headings_alone(self):
+        for text in (printed('module.m["a.b"].x.y[0] is recycled'), printed("module.m.data.x.y is recycled"),
+                     "  # aws_vpc.a will be recycled\n"):
+            self.assertEqual([main.Action.UNDECIDED], [each.action for each in read(text + total()).changes], text)
+
     def test_a_note_below_a_heading_is_no_heading(self):
         for note in ("config will be reloaded to verify a check block", "config will be generated"):
             plan = read(printed(f"data.x.y will be read during apply\n  # ({note})", "+ a = 1", sign=" <=") + total())
