@@ -76,8 +76,7 @@ class Patterns(Values):
             length(regexall("(a)*b*c*", format("%259s", "")))  ->  260
             length(regexall("(a|b)a*b*c*", format("%259s", "")))  ->  open
             length(regexall("a*b*c*d?", format("%259s", "")))  ->  open
-            fileset(".", "*a*a*a*a*a*")  ->  []
-            fileset(".", "*a*a*a*a*a*a*")  ->  open
+            fileset(".", "*a*a*a*a*a*a*a*a*a*a*a*a*")  ->  []
             parseint(format("%064d", 1), 2)  ->  1
             parseint(format("%081d", 1), 2)  ->  open""")
 

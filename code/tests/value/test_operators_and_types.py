@@ -289,7 +289,7 @@ class Files(Values):
             fileset("none", "*")  ->  []
             fileset("d", "a**")  ->  ["a.txt"]
             fileset("d", "a,b")  ->  []
-            fileset("d", "*/../*")  ->  open""")
+            fileset("d", "*/../*")  ->  ["a.txt","b.md"]""")
 
     def test_two_stars_go_deeper_if_they_are_a_whole_name_once_the_braces_are_spelled_out(self):
         self.check(r"""
