@@ -2,11 +2,13 @@
 
     python3 code/tools/real_tools/judge.py [--tool terraform] [--seed N] [KIND=NUMBER ...]
 
-The kinds are expressions, arguments, instances, plans, handovers and constraints. Without any, a few of each run, as in CI.
+The kinds are expressions, arguments, instances, plans, handovers, constraints and filesets.
+Without any, a few of each run, as in CI.
 """
 from __future__ import annotations
 
 import argparse
+import base64
 import io
 import json
 import random
@@ -21,6 +23,7 @@ from pathlib import Path
 from typing import Any, Iterator, NamedTuple
 
 import random_expressions
+import random_filesets
 import random_stacks
 
 CODE = Path(__file__).resolve().parents[2]
@@ -199,19 +202,48 @@ def constraints(tool: str, seeds: range) -> Iterator[str]:
         yield "same" if ours == real else f"wrong: {text} and {version}: (module, provider) is {real}, not {ours}"
 
 
+def filesets(tool: str, seeds: range) -> Iterator[str]:
+    """A call of fileset() gives the real names, fails where the real one does, or is not known."""
+    for start in range(0, len(seeds), 500):
+        calls = [random_filesets.call(random.Random(seed)) for seed in seeds[start:start + 500]]
+        trial = Trial(tool, dict.fromkeys([*random_filesets.FILES, ".git/HEAD"], ""))
+        for link, target in random_filesets.LINKS.items():
+            Path(trial.directory, link).symlink_to(target)
+        trial.directory += f"/{random_filesets.STACK}"
+        Path(trial.directory, "main.tf").write_text("".join(
+            f'resource "terraform_data" "n{number}" {{\n'
+            f'  for_each = toset([base64encode(try(jsonencode({call}), "null"))])\n}}\n'
+            for number, call in enumerate(calls)), encoding="utf-8")
+        ours = trial.ours("order")["instances"]
+        # The state's lock would be one more file to find.
+        events = map(json.loads, trial.real("plan", "-json", "-lock=false").stdout.splitlines())
+        real = {each["resource_name"]: each["resource_key"]
+                for event in events if event["type"] == "planned_change"
+                for each in [event["change"]["resource"]]}
+        for number, call in enumerate(calls):
+            key = real[f"n{number}"]
+            known = ours[f"terraform_data.n{number}"]
+            if known is None:
+                yield "refused"
+            elif known == [f'terraform_data.n{number}["{key}"]']:
+                yield "same"
+            else:
+                yield f"wrong: {call} is {base64.b64decode(key).decode()}"
+
+
 def command() -> int:
     """Run the comparisons. The status is 1 if any answer was wrong, or if none was confirmed."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--tool", default="tofu")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("kinds", nargs="*", default=["expressions=2000", "instances=20", "plans=20", "handovers=2",
-                                                     "constraints=400", "arguments=250"])
+                                                     "constraints=400", "arguments=250", "filesets=1500"])
     given, status = parser.parse_args(), 0
     if not shutil.which(given.tool):
         parser.error(f"{given.tool} is not on PATH")
     for kind, number in (each.split("=") for each in given.kinds):
         compare = {"expressions": expressions, "instances": instances, "plans": plans, "handovers": handovers,
-                   "constraints": constraints, "arguments": arguments}[kind]
+                   "constraints": constraints, "arguments": arguments, "filesets": filesets}[kind]
         counts: Counter[str] = Counter()
         for verdict in compare(given.tool, range(given.seed, given.seed + int(number))):
             counts[verdict.partition(":")[0]] += 1
