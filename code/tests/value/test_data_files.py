@@ -60,6 +60,45 @@ class Yaml(unittest.TestCase):
             "a: 1\nb: \x85": "not read at line 2", "1_0: a": "not read at line 1"})
 
 
+class WhatYamldecodeRejectsIsNoKnownValue(unittest.TestCase):
+    """OpenTofu 1.11.5 rejects each doubted text, and reads each other one."""
+
+    def doubted_line(self, text):
+        main.decode_foreign_yaml(text)  # a pipeline or a manifest may have all of these
+        try:
+            main.decode_yaml(text)
+        except main.BrokenData as error:
+            return None if error.is_sure else error.line
+        return 0
+
+    def check(self, table):
+        self.assertEqual(table, {text: self.doubted_line(text) for text in table})
+
+    def test_no_line_may_begin_with_a_tab(self):
+        self.check({"a: b\n\t\nc: d": 2, "\t\na: b": 1, 'a: "b"\n  \t\n': 2, "a:\n  \t# c\n  b: c": 2,
+                    "a: b # c\n  \t\n": 2, "a:\n  b: c\n  \t\n": 3, "a: b\n\t\n  c": 2, "a: [b\n\t]": 2,
+                    "a: |\n  b\n\t\n": 3, "a: |\n  \tb\n": 2, "-\t\n  a": 1, "a\n...\n\t": 3})
+
+    def test_except_behind_enough_spaces_below_an_unquoted_value_or_in_brackets_or_a_text(self):
+        self.check(dict.fromkeys(["a: b\n \t\nc: d", "a:\n  b: c\n   \t# d\n", "a: b\n \t\n  c", "a: b\t\nc:\td",
+                                  'a: [\n\t"b"\n\t]', "a: |\n  b\n  \t\n", 'a: "b\n\t\n c"', "a\n\t\n"], 0))
+
+    def test_double_quotes_take_only_the_escapes_of_the_language(self):
+        self.check({r'a: "b\.c"': 1, 'a: b\n"c\\/": d': 2, r'{"\/": 1}': 1, r'["\x4"]': 1, r'"\ud83d\ude00"': 1,
+                    r'"\U00110000"': 1, r'a: "b\\.c \" \u00e9 \x41 \U0001F600"': 0, r"a: 'b\.c'": 0, r"a: b\.c": 0})
+
+
+class AFileThatOnlyLooksReadable(Edited):
+
+    def verdict(self, call, text):
+        table = block("aws_dynamodb_table.a", f"for_each = try({call}, {{}})", "name = each.key")
+        return self.answer({"main.tf": table, "t": text})["verdict"]
+
+    def test_is_a_risk_where_try_would_fall_back(self):
+        self.assertEqual(["risk", "pass"], [self.verdict('yamldecode(file("t"))', f'a: 1\n«¦b: "{each}"»')
+                                            for each in (r"\.", r"\\.")])
+
+
 class WhatDecidesInstances(Stacks):
 
     def keys(self, code, **files):
