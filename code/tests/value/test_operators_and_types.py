@@ -279,6 +279,15 @@ class Files(Values):
             templatestring(file("d/b.md"), { n = 1 })  ->  1
             [path.module, path.root]  ->  [".","."]""")
 
+    def test_a_template_loses_its_byte_order_mark_and_a_plain_file_keeps_it(self):
+        self.files({"list.tpl": "\ufeff[${n}]", "whole.tpl": "\ufeff${[n]}"})
+        self.check(r"""
+            jsondecode(templatefile("list.tpl", { n = 1 }))  ->  [1]
+            templatefile("whole.tpl", { n = 1 })  ->  [1]
+            templatestring(file("list.tpl"), { n = 1 })  ->  "[1]"
+            substr(urlencode(file("list.tpl")), 0, 9)  ->  "%EF%BB%BF"
+            length(templatefile("d/a.txt", {}))  ->  1""")
+
     def test_a_star_stays_in_its_directory(self):
         self.check(r"""
             fileset("d", "*")  ->  ["a.txt","b.md"]
