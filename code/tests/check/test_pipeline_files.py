@@ -158,7 +158,8 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
             self.assertTrue(self.is_reported("", *added, script="terraform apply« -var-file=common.tfvars¦»"), added)
 
     def test_nor_one_that_is_only_edited(self):
-        self.assertTrue(self.is_reported("env/prod/terraform.tfvars« -var-file=uat.tfvars¦»", "a.auto.tfvars", 'stage = "a"\nsize = 1'))
+        options = "env/prod/terraform.tfvars« -var-file=uat.tfvars¦»"
+        self.assertTrue(self.is_reported(options, "a.auto.tfvars", 'stage = "a"\nsize = 1'))
 
     def test_a_job_may_go_together_with_its_file(self):
         self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
