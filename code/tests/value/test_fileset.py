@@ -35,6 +35,7 @@ class APatternIsMatchedNameByName(InTree):
             fileset("d/**", "a.yaml")  ->  ["../.g/a.yaml","../a.yaml","../e/a.yaml"]
             fileset("d*", "c.*")  ->  ["../d2/c.yaml"]
             fileset("{d,d2}", "?.yaml")  ->  ["../d/a.yaml","../d2/c.yaml"]
+            fileset("~", "*")  ->  []
             fileset("d/a.yaml", "")  ->  ["."]""")
 
     def test_dots_and_spare_slashes_go_before_anything_is_matched(self):
