@@ -1,0 +1,92 @@
+"""Edits of a Terragrunt unit that lose objects. Terragrunt 1.0.6 plans each loss on a twin."""
+from __future__ import annotations
+
+import re
+
+from native import block
+from tables import Checked
+
+BUCKET = block("aws_s3_bucket.a", 'bucket = "a"')
+GONE, ADDED = f"«{BUCKET}¦»", f"«¦{BUCKET}»"
+INCLUDE = block('include "root"', 'path = find_in_parent_folders("root.hcl")')
+STATE = block("remote_state", 'backend = "s3"', 'generate = { path = "backend.tf", if_exists = "overwrite" }',
+              'config = { bucket = "s", key = basename(path_relative_to_include()) }')
+UNIT, MODULE = "live/app/terragrunt.hcl", "modules/db/main.tf"
+
+
+def unit(folder="db", *more):
+    return INCLUDE + block("terraform", f'source = "../../modules//{folder}"') + "".join(more)
+
+
+def generate(path, contents, *more):
+    return block('generate "g"', f'path = "{path}"', 'if_exists = "overwrite"', f"contents = {contents}", *more)
+
+
+class Units(Checked):
+    FILES = {"live/root.hcl": STATE, UNIT: unit(), MODULE: BUCKET, "modules/db/README.md": "a",
+             "modules/docs/README.md": "a"}
+
+    def verdict(self, files):
+        return self.answer({**self.FILES, **files})["verdict"]
+
+    def report(self, files):
+        return re.sub(r"\S*\bnew/", "", " ".join(self.compared({**self.FILES, **files}).out.split()))
+
+
+class AUnitThatLosesItsCodeLosesItsObjects(Units):
+    WAYS = {
+        "The code of the unit is removed from modules/db.": {MODULE: GONE, "modules/db/aws/main.tf": ADDED},
+        "The code of the unit is removed from live/app.": {MODULE: "", "live/app/main.tf": GONE},
+        "terraform.source changes at live/app/terragrunt.hcl:5.": {UNIT: unit("«db¦»")},
+        "terraform.source changes at live/app/terragrunt.hcl:8.": {UNIT: unit("${local.m}", block("locals", 'm = "«db¦docs»"'))},
+        "terraform.source is removed at live/app/terragrunt.hcl.": {UNIT: f"«{unit()}¦{INCLUDE}»"}}
+
+    def test_the_report_names_the_edit_and_no_file_that_is_not_there(self):
+        for edit, files in self.WAYS.items():
+            told = self.report(files)
+            self.assertIn(f"{edit} That destroys: * aws_s3_bucket.a, with its data", told)
+            self.assertIn("Correct its source, or delete the unit", told)
+            self.assertNotRegex(told, r"(in|from|to) \S*\.tf\b|stay behind")
+
+    def test_the_finding_stands_in_the_file_of_the_unit(self):
+        finding, = self.answer({**self.FILES, MODULE: GONE})["findings"]
+        self.assertTrue(finding["file"].endswith(UNIT), finding["file"])
+
+    def test_a_generated_provider_block_is_no_code(self):
+        told = self.report({MODULE: GONE, "live/root.hcl": STATE + generate("p.tf", '"terraform {}"')})
+        self.assertIn("The code of the unit is removed", told)
+
+    def test_a_unit_of_a_stack_file_counts_too(self):
+        stack = block('unit "app"', 'source = "../catalog/app"', 'path = "app"', 'values = { m = "«db¦docs»" }')
+        template = INCLUDE + block("terraform", 'source = "${get_parent_terragrunt_dir()}/../modules//${values.m}"')
+        self.assertEqual("fail", self.verdict({UNIT: "", "live/terragrunt.stack.hcl": stack,
+                                               "catalog/app/terragrunt.hcl": template}))
+
+    def excluded(self, row):
+        exclude = block("exclude", *row.split("; ")) + block("locals", "off = true") + block('feature "f"', "default = true")
+        return self.verdict({UNIT: unit("«db¦docs»", exclude)})
+
+    def test_so_does_an_excluded_one_unless_nothing_can_run_it(self):
+        self.agree("""
+            if = true; actions = ["all"]  ->  fail
+            if = true; actions = ["all"]; no_run = false  ->  fail
+            if = false; actions = ["all"]; no_run = true  ->  fail
+            if = true; actions = ["destroy"]; no_run = true  ->  fail
+            if = feature.f.value; actions = ["all"]; no_run = true  ->  fail
+            if = get_env("OFF", "true"); actions = ["all"]; no_run = true  ->  fail
+            if = true; actions = ["all"]; no_run = true  ->  pass
+            if = local.off; actions = ["all"]; no_run = "true"  ->  pass""", self.excluded)
+
+    def test_but_a_deleted_unit_leaves_them_behind(self):
+        self.assertIn("these stay behind", self.report({UNIT: f"«{unit()}¦»", MODULE: GONE}))
+
+    def test_code_may_move_if_the_unit_still_has_it(self):
+        for files in ({MODULE: GONE, "modules/db/aws/main.tf": ADDED, UNIT: unit("db«¦/aws»")},
+                      {MODULE: GONE, "live/app/main.tf": ADDED}, {MODULE: GONE, "modules/db/db.tofu": ADDED}):
+            self.assertEqual("pass", self.verdict(files), files)
+
+    def test_a_unit_that_had_no_code_loses_nothing(self):
+        self.assertEqual("pass", self.verdict({UNIT: unit("docs", "«¦inputs = { a = 1 }»")}))
+
+    def test_a_deleted_block_is_still_told_as_that(self):
+        self.assertIn("aws_s3_bucket.a is removed from", self.report({MODULE: f"«{BUCKET}¦locals {{}}»"}))
