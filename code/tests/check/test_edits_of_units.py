@@ -90,3 +90,23 @@ class AUnitThatLosesItsCodeLosesItsObjects(Units):
 
     def test_a_deleted_block_is_still_told_as_that(self):
         self.assertIn("aws_s3_bucket.a is removed from", self.report({MODULE: f"«{BUCKET}¦locals {{}}»"}))
+
+
+class AFileOfReadTfvarsFile(Units):
+
+    def edited(self, name, text):
+        inputs = f'inputs = try(jsondecode(read_tfvars_file("{name}")), {{}})'
+        module = block('variable "name"', 'default = "a"') + block("aws_s3_bucket.a", "bucket = var.name")
+        return self.verdict({UNIT: unit("db", inputs), MODULE: module, f"live/app/{name}": text})
+
+    def test_is_passed_on_as_it_is_if_it_is_json(self):
+        self.assertEqual(["fail", "pass"], [self.edited("s.json", each) for each in (
+            '{"policy": "${aws:username}", "name": "«a¦b»"}', '{"policy": "${aws:«a¦b»}", "name": "a"}')])
+
+    def test_sets_nothing_if_it_is_empty_or_gone(self):
+        for text in ('«name = "b"¦# none»', '«name = "b"¦»'):
+            self.assertEqual("fail", self.edited("s.txt", text), text)
+
+    def test_is_an_unknown_value_if_we_cannot_read_it(self):
+        for text in ('name = lower("«a¦b»")', 'name = "«a¦b»"\nother = var.x', 'name = "«a¦b»"\n{'):
+            self.assertEqual("risk", self.edited("s.txt", text), text)
