@@ -110,3 +110,30 @@ class AFileOfReadTfvarsFile(Units):
     def test_is_an_unknown_value_if_we_cannot_read_it(self):
         for text in ('name = lower("«a¦b»")', 'name = "«a¦b»"\nother = var.x', 'name = "«a¦b»"\n{'):
             self.assertEqual("risk", self.edited("s.txt", text), text)
+
+
+class ASwitchMayBeAText(Units):
+
+    def test_disable_ends_a_generated_file(self):
+        contents = '"resource \\"aws_s3_bucket\\" \\"b\\" {}"'
+        for switch, verdict in (('"true"', "fail"), ('"1"', "fail"), ('get_env("OFF", "true")', "fail"), ('"false"', "pass")):
+            more = generate("b.tf", contents, f"«¦disable = {switch}»")
+            self.assertEqual(verdict, self.verdict({UNIT: unit("db", more)}), switch)
+
+    def test_a_tfvars_file_that_is_not_disabled_counts(self):
+        module = block('variable "name"') + block("aws_s3_bucket.a", "bucket = var.name")
+        more = generate("a.auto.tfvars", '"name = \\"«a¦b»\\""', 'disable = "false"')
+        self.assertEqual("fail", self.verdict({UNIT: unit("db", more), MODULE: module}))
+
+    def with_dependency(self, switch):
+        dependency = block('dependency "d"', 'config_path = "../d"', 'mock_outputs = { name = "«a¦b»" }', switch)
+        return self.verdict({UNIT: unit("db", dependency, "inputs = { name = dependency.d.outputs.name }"),
+                             MODULE: block('variable "name"') + block("aws_s3_bucket.a", "bucket = var.name"),
+                             "live/d/terragrunt.hcl": INCLUDE, "live/d/main.tf": block('output "name"', 'value = "a"')})
+
+    def test_enabled_and_skip_outputs_select_the_mock_outputs(self):
+        self.agree("""
+            enabled = "false"  ->  fail
+            skip_outputs = "true"  ->  fail
+            enabled = "true"  ->  pass
+            skip_outputs = "false"  ->  pass""", self.with_dependency)
