@@ -137,3 +137,14 @@ class ASwitchMayBeAText(Units):
             skip_outputs = "true"  ->  fail
             enabled = "true"  ->  pass
             skip_outputs = "false"  ->  pass""", self.with_dependency)
+
+
+class WhatTerragruntCopiesAndWrites(Units):
+
+    def test_an_empty_generated_file_overwrites_that_of_the_module(self):
+        self.assertEqual(["fail", "pass"], [self.verdict({UNIT: unit("db", "«¦" + generate(name, '""') + "»")})
+                                            for name in ("main.tf", "other.tf")])
+
+    def test_unless_it_is_skipped(self):
+        more = generate("main.tf", '""').replace("overwrite", "skip")
+        self.assertEqual("pass", self.verdict({UNIT: unit("db", f"«¦{more}»")}))
