@@ -148,3 +148,14 @@ class WhatTerragruntCopiesAndWrites(Units):
     def test_unless_it_is_skipped(self):
         more = generate("main.tf", '""').replace("overwrite", "skip")
         self.assertEqual("pass", self.verdict({UNIT: unit("db", f"«¦{more}»")}))
+
+    def with_patterns(self, row):
+        source = block("terraform", 'source = "../../modules//db"', row)
+        return self.verdict({UNIT: INCLUDE + source + 'inputs = { a = "«a¦b»" }'})
+
+    def test_an_edit_of_include_in_copy_is_a_risk(self):
+        self.agree("""
+            «include_in_copy = [".tables"]¦»  ->  risk
+            include_in_copy = [".«tables¦other»"]  ->  risk
+            «¦include_in_copy = [".tables"]»  ->  risk
+            include_in_copy = [".tables"]  ->  pass""", self.with_patterns)
