@@ -159,3 +159,14 @@ class WhatTerragruntCopiesAndWrites(Units):
             include_in_copy = [".«tables¦other»"]  ->  risk
             «¦include_in_copy = [".tables"]»  ->  risk
             include_in_copy = [".tables"]  ->  pass""", self.with_patterns)
+
+
+class ASharedState(Units):
+
+    def test_is_placed_in_the_file_of_the_unit(self):
+        state = STATE.replace("basename(path_relative_to_include())", '"k"')
+        for files in ({"live/b/terragrunt.hcl": f"«¦{unit()}»"},
+                      {"live/b/terragrunt.hcl": f"«¦{INCLUDE}»", "live/b/main.tf": ADDED}):
+            found = self.answer({**self.FILES, "live/root.hcl": state, **files})["findings"]
+            file, = (each["file"] for each in found if each["rule"] == "shared-state")
+            self.assertTrue(file.endswith("live/b/terragrunt.hcl"), file)
