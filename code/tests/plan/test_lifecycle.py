@@ -449,7 +449,8 @@ class FailedSteps(InStack):
         with open(self.path("main.tf.json"), "w") as file:
             file.write('{"resource": {"random_pet": {"a": {}, "b": {"prefix": "${random_pet.a.id}"}}}}')
         with mock.patch.object(main.Journal, "append", until_full):
-            self.assertIn("them:\n  create random_pet.b\nThe journal", self.refused("apply"))
+            with mock.patch.object(main.StateFile, "write", side_effect=OSError(errno.ENOSPC, "No space left")):
+                self.assertIn("them:\n  create random_pet.b\nThe journal", self.refused("apply"))
         self.assertIn("1 to add", self.run_main("plan").out)
 
     def test_a_journal_that_has_to_stay_is_closed(self) -> None:

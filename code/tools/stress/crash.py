@@ -80,7 +80,7 @@ DIE_AT_WRITE = """
 import itertools, sys
 writes = itertools.count(1)
 def count_writes(frame, event, called):
-    if event == "c_call" and called.__name__ in ("writelines", "flush", "fsync", "truncate", "remove", "unlink"):
+    if event == "c_call" and called.__name__ in ("write", "writelines", "flush", "fsync", "truncate", "remove", "unlink"):
         if next(writes) == {number}:
             os.kill(os.getpid(), signal.SIGKILL)
 begin_journal = main.Journal.__init__
