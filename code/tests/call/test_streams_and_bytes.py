@@ -1,0 +1,43 @@
+"""What a command does if its output is slow or full, or its input is no text."""
+from __future__ import annotations
+
+import json
+import os
+import select
+import subprocess
+import sys
+
+import bytecode
+from engine import Engine, output, thing
+
+
+class AProcess(Engine):
+
+    def started(self, *words, stdout, stderr=subprocess.PIPE, unbuffered=""):
+        return subprocess.Popen([sys.executable, bytecode.compiled(bytecode.MAIN), f"-chdir={self.directory}", *words],
+                                stdout=stdout, stderr=stderr, env={**os.environ, "PYTHONUNBUFFERED": unbuffered})
+
+
+class AllOutputArrivesOnANonBlockingPipe(AProcess):
+
+    def read_late(self, *words, unbuffered):
+        """Return all that a command prints into a pipe which is read only once it is full."""
+        reader, writer = os.pipe()
+        os.set_blocking(writer, False)
+        with self.started(*words, stdout=writer, stderr=writer, unbuffered=unbuffered) as process, open(reader) as pipe:
+            while process.poll() is None and select.select([], [writer], [], 0)[1]:
+                select.select([], [], [], 0.01)
+            self.assertFalse(os.get_blocking(writer), "the parent shares that setting")
+            os.close(writer)
+            return pipe.read()
+
+    def test_the_log_of_an_apply_and_a_large_output(self):
+        for unbuffered in ("", "1"):
+            self.root(thing("a") + output("o", f'format("%300000s", "{unbuffered}")'))
+            self.assertIn("Apply complete!", self.read_late("apply", unbuffered=unbuffered))
+            found = json.loads(self.read_late("output", "-json", unbuffered=unbuffered))
+            self.assertEqual(300_000, len(found["o"]["value"]))
+
+    def test_errors_too(self):
+        self.root("".join(thing(f"a{number}", f"input = var.v{number}") for number in range(900)))
+        self.assertEqual(self.refused("validate"), self.read_late("validate", unbuffered="1"))
