@@ -6,6 +6,7 @@ import os
 import select
 import subprocess
 import sys
+import unittest
 
 import bytecode
 from engine import Engine, output, thing
@@ -41,3 +42,15 @@ class AllOutputArrivesOnANonBlockingPipe(AProcess):
     def test_errors_too(self):
         self.root("".join(thing(f"a{number}", f"input = var.v{number}") for number in range(900)))
         self.assertEqual(self.refused("validate"), self.read_late("validate", unbuffered="1"))
+
+
+@unittest.skipUnless(os.path.exists("/dev/full"), "needs /dev/full")
+class AStdoutThatTakesNoByte(AProcess):
+
+    def test_is_an_error_before_anything_is_done(self):
+        self.root(thing("a"))
+        for words in (["plan", "-json"], ["apply", "-json"], ["-help"]):
+            with open("/dev/full", "w") as full, self.started(*words, stdout=full) as process:
+                told = process.communicate()[1].decode()
+            self.assertEqual((1, True, False), (process.returncode, "no space left" in told, "Traceback" in told), told)
+        self.assertEqual(["main.tf"], self.names())
