@@ -7,9 +7,12 @@ import select
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 import bytecode
-from engine import Engine, output, thing
+from engine import Engine, file, output, thing
+from native import block
+from support import unwrapped
 
 
 class AProcess(Engine):
@@ -54,3 +57,28 @@ class AStdoutThatTakesNoByte(AProcess):
                 told = process.communicate()[1].decode()
             self.assertEqual((1, True, False), (process.returncode, "no space left" in told, "Traceback" in told), told)
         self.assertEqual(["main.tf"], self.names())
+
+
+class AVariableWithAByteThatIsNotUtf8(Engine):
+    LATIN_1 = os.fsdecode(b"caf\xe9")
+
+    def setUp(self):
+        super().setUp()
+        self.root(block('variable "text"', 'default = "a"') + file("a", "var.text"))
+
+    def test_is_refused_by_name_before_the_plan(self):
+        for command in ("plan", "apply"):
+            self.assertIn("-var gives var.text a byte", unwrapped(self.refused(command, f"-var=text={self.LATIN_1}")))
+            with mock.patch.dict(os.environ, TF_VAR_text=self.LATIN_1):
+                self.assertIn("TF_VAR_text gives var.text a byte", unwrapped(self.refused(command)))
+        self.assertNotIn("a.txt", self.names())
+
+    def test_stops_no_command_that_only_reads(self):
+        with mock.patch.dict(os.environ, TF_VAR_text=self.LATIN_1):
+            for command in ("validate", "order", "graph", "review"):
+                self.done(command)
+
+    def test_does_no_harm_if_it_is_overridden_or_not_declared(self):
+        with mock.patch.dict(os.environ, TF_VAR_text=self.LATIN_1, TF_VAR_other=self.LATIN_1):
+            self.done("apply", "-var=text=café")
+        self.assertEqual("café", self.text("a.txt"))
