@@ -82,3 +82,14 @@ class AVariableWithAByteThatIsNotUtf8(Engine):
         with mock.patch.dict(os.environ, TF_VAR_text=self.LATIN_1, TF_VAR_other=self.LATIN_1):
             self.done("apply", "-var=text=café")
         self.assertEqual("café", self.text("a.txt"))
+
+
+class AJsonPlanWithANumberThatJsonLacks(Engine):
+
+    def test_among_its_variables_is_damaged(self):
+        self.root(block('variable "n"', "default = 1") + thing("a", "input = var.n"))
+        plan = self.shown()
+        for value in (float("nan"), [float("inf")], {"a": float("-inf")}):
+            self.files({"plan.json": json.dumps({**plan, "variables": {"n": {"value": value}}})})
+            for command in ("review", "order"):
+                self.assertRegex(unwrapped(self.refused(command, "-plan=plan.json")), "plan.json: .* is not a JSON value")
