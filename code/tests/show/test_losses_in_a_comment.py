@@ -1,0 +1,37 @@
+"""A comment never hides the worst behind a fold."""
+from __future__ import annotations
+
+from native import ROOT_MODULE, Committed, block
+
+
+def lost(kind, name):
+    return block(f"{kind}.{name}", f'name = "{name}"')
+
+
+def log_groups(number):
+    """Return files that each have one log group, and sort before storage.tf."""
+    return {f"logs{each:03}.tf": lost("aws_cloudwatch_log_group", f"g{each}") for each in range(number)}
+
+
+DATABASE = {"storage.tf": lost("aws_db_instance", "orders")}
+
+
+class Comments(Committed):
+
+    def comment(self, gone, stays=(), edited=()):
+        """Return the comment on a change that empties some files, and its part outside the folds."""
+        self.commit({"main.tf": ROOT_MODULE, **gone, **dict(stays)})
+        self.files({**dict.fromkeys(gone, ""), **dict(edited)})
+        text = self.run_main("review", "-since=HEAD", "-format=markdown").out
+        return text, text.partition("<details>")[0]
+
+
+class TheHeadline(Comments):
+
+    def test_counts_the_other_causes_of_loss(self):
+        _, shown = self.comment(log_groups(2) | DATABASE)
+        self.assertRegex(shown, r"\A.*log_group.g0` is removed, and there are 2 more causes of loss\n")
+
+    def test_of_a_single_loss_counts_no_other_finding_or_risk(self):
+        _, shown = self.comment(DATABASE | {"z.tf": block("acme_thing.a")})
+        self.assertRegex(shown, r"\A.*`aws_db_instance.orders` is removed\n")
