@@ -35,3 +35,27 @@ class TheHeadline(Comments):
     def test_of_a_single_loss_counts_no_other_finding_or_risk(self):
         _, shown = self.comment(DATABASE | {"z.tf": block("acme_thing.a")})
         self.assertRegex(shown, r"\A.*`aws_db_instance.orders` is removed\n")
+
+
+class EachBlockThatLosesDataIsNamed(Comments):
+
+    def test_in_one_list_after_the_fifth_cause_whose_advice_stays_folded(self):
+        whole, shown = self.comment(log_groups(6) | DATABASE)
+        self.assertIn("**2 more causes of loss are folded below.** That destroys:\n"
+                      "- `aws_cloudwatch_log_group.g5`, with its data\n- `aws_db_instance.orders`, with its data\n", shown)
+        self.assertEqual([False, True], ["from = aws_db_instance.orders" in each for each in (shown, whole)])
+
+    def test_five_causes_need_no_such_list(self):
+        self.assertNotIn("folded", self.comment(log_groups(4) | DATABASE)[1])
+
+    def test_also_if_one_cause_has_many(self):
+        _, shown = self.comment({"all.tf": "".join(log_groups(12).values()) + lost("aws_s3_bucket", "z")})
+        self.assertEqual(13, shown.count(", with its data"))
+
+    def test_a_list_of_dozens_ends_in_a_count_but_has_each_type(self):
+        for files in (log_groups(60) | DATABASE, {"all.tf": "".join(log_groups(60).values()) + DATABASE["storage.tf"]}):
+            self.setUp()
+            whole, shown = self.comment(files)
+            self.assertIn("- `aws_db_instance.orders`, with its data", shown)
+            self.assertRegex(shown, r"and \d+ more resources")
+            self.assertIn("minigraph:ignore", whole)
