@@ -59,3 +59,17 @@ class EachBlockThatLosesDataIsNamed(Comments):
             self.assertIn("- `aws_db_instance.orders`, with its data", shown)
             self.assertRegex(shown, r"and \d+ more resources")
             self.assertIn("minigraph:ignore", whole)
+
+
+class TheRowOnOtherBackendSettingsOfAJob(Comments):
+
+    def test_is_never_folded(self):
+        job = "terraform init -backend-config=key={}\n".format
+        _, shown = self.comment(log_groups(6), {"deploy.sh": job("old")}, {"deploy.sh": job("new")})
+        self.assertIn("now passes other tfvars files or backend settings", shown)
+
+    def test_unlike_that_of_another_assumption(self):
+        job = "terraform apply -var name={}\n".format
+        bucket = block('variable "name"') + block("aws_s3_bucket.a", "bucket = var.name")
+        whole, shown = self.comment(log_groups(6), {"deploy.sh": job("old"), "b.tf": bucket}, {"deploy.sh": job("new")})
+        self.assertEqual([False, True], ["changes `var.name`" in each for each in (shown, whole)])
