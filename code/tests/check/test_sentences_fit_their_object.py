@@ -24,3 +24,22 @@ class TheValuesOfAnEditAreThoseOfTheLostInstance(Told):
             a = 100, b = 500, c = 500  ->  google_compute_disk.a.size changes from 500 to 200
             a = 500, b = 500  ->  google_compute_disk.a.size changes from 500 to 200
             a = 100, b = 500, c = 700  ->  google_compute_disk.a.size changes""", self.sizes)
+
+
+class TheRowOfAnUpdate(Told):
+
+    def cause(self, row):
+        change, = self.answer(ROOT_MODULE + block("aws_security_group.a", *row.split("; ")))["changes"]
+        return change["cause"].partition(")")[2] or "only that"
+
+    def test_says_if_more_differs_than_it_shows(self):
+        self.agree("""
+            tags = { a = "«a¦b»", b = "«a¦b»" }  ->  , and other values too
+            tags = { a = "«a¦b»" }; revoke_rules_on_delete = «false¦true»  ->  , and other values too
+            tags = { a = "«a¦b»", b = "a" }  ->  only that
+            egress { to_port = 1 }; «egress {; from_port = 25; to_port = 25; }¦»  ->  only that""", self.cause)
+
+    def test_also_if_a_rule_is_put_before_another(self):
+        rules = ("«¦" + block("rule", 'id = "tidy"', "filter {}", "expiration { days = 30 }") + "»"
+                 + block("rule", 'id = "«¦old »drafts"', 'filter { prefix = "drafts/" }', "expiration { days = 15 }"))
+        self.assertIn("and other values too", self.told(block("aws_s3_bucket_lifecycle_configuration.a", 'bucket = "b"', rules)))
