@@ -43,3 +43,26 @@ class TheRowOfAnUpdate(Told):
         rules = ("«¦" + block("rule", 'id = "tidy"', "filter {}", "expiration { days = 30 }") + "»"
                  + block("rule", 'id = "«¦old »drafts"', 'filter { prefix = "drafts/" }', "expiration { days = 15 }"))
         self.assertIn("and other values too", self.told(block("aws_s3_bucket_lifecycle_configuration.a", 'bucket = "b"', rules)))
+
+
+class ALookup(Told):
+
+    def verb(self, row):
+        name, *lookup = row.split("; ")
+        kind = "aws_ssm_parameters_by_path" if lookup[0].startswith("path") else "aws_ssm_parameter"
+        start = ROOT_MODULE + block('variable "s"')
+        told = self.left_out({"a/main.tf": start + f"«{block('aws_ssm_parameter.a', f'name = {name}')}¦»",
+                              "b/main.tf": start + block(f"data.{kind}.d", *lookup)})
+        return "looks up" if "looks up" in told else "may look up" if "may look up" in told else told
+
+    def test_is_sure_only_for_the_same_name_or_a_path_that_covers_it(self):
+        self.agree("""
+            "shop-cache"; name = "shop-cache"  ->  looks up
+            "${var.s}-cache"; name = "${var.s}-new-cache"  ->  may look up
+            "${var.s}-cache"; name = "shop-cache"  ->  may look up
+            "shop-cache"; name = "${var.s}-cache"  ->  may look up
+            "/shop/key"; path = "/shop"  ->  looks up
+            "/shop/${var.s}"; path = "/shop/"  ->  looks up
+            "/shop/db/key"; path = "/shop"; recursive = true  ->  looks up
+            "/shop/db/key"; path = "/shop"  ->  may look up
+            "/shop/db/key"; path = "/${var.s}/db"  ->  may look up""", self.verb)
