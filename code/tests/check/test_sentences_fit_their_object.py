@@ -66,3 +66,18 @@ class ALookup(Told):
             "/shop/db/key"; path = "/shop"; recursive = true  ->  looks up
             "/shop/db/key"; path = "/shop"  ->  may look up
             "/shop/db/key"; path = "/${var.s}/db"  ->  may look up""", self.verb)
+
+
+class AnObjectThatIsDestroyedBeforeTheUpdateOfItsUser(Told):
+
+    def claim(self, user, argument):
+        groups = "«" + block("aws_security_group.old") + "¦" + block("aws_security_group.new", 'name = "b"') + "»"
+        found = self.answer(groups + block(f"{user}.a", argument.format("aws_security_group.«old¦new».id")))["findings"]
+        return next(each["message"] for each in found if each["rule"] == "removed-too-early")
+
+    def test_is_told_with_a_condition_if_that_update_may_be_a_replacement(self):
+        self.assertEqual("If the plan updates acme_thing.a in place, aws_security_group.old is destroyed before the"
+                         " update that makes acme_thing.a stop using it.", self.claim("acme_thing", "group = {}"))
+
+    def test_and_flatly_if_it_is_sure(self):
+        self.assertRegex(self.claim("aws_instance", "vpc_security_group_ids = [{}]"), r"\Aaws_security_group.old is destroyed")
