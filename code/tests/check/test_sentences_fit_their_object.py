@@ -81,3 +81,18 @@ class AnObjectThatIsDestroyedBeforeTheUpdateOfItsUser(Told):
 
     def test_and_flatly_if_it_is_sure(self):
         self.assertRegex(self.claim("aws_instance", "vpc_security_group_ids = [{}]"), r"\Aaws_security_group.old is destroyed")
+
+
+class WhatAPasteKeeps(Told):
+
+    def not_kept(self, more=""):
+        module = (block('variable "logs"', 'default = ""') + block("aws_s3_bucket.a") + block('output "id"', "value = aws_s3_bucket.a.id")
+                  + block("aws_s3_bucket_logging.a", "bucket = aws_s3_bucket.a.id", "target_bucket = var.logs"))
+        calls = block('module "logs"', 'source = "./m"') + block('module "reports"', 'source = "./m"', "logs = module.logs.id")
+        told = self.told({"main.tf": f"{ROOT_MODULE}«{calls}{more}¦»", "m/main.tf": module})
+        self.assertIn("from = module.reports", told)
+        return told.partition("these dependents: ")[2].partition(". ")[0]
+
+    def test_is_not_among_the_dependents_that_it_does_not_keep(self):
+        self.assertEqual("", self.not_kept())
+        self.assertEqual("aws_s3_bucket_policy.a", self.not_kept(block("aws_s3_bucket_policy.a", "bucket = module.logs.id")))
