@@ -96,3 +96,34 @@ class WhatAPasteKeeps(Told):
     def test_is_not_among_the_dependents_that_it_does_not_keep(self):
         self.assertEqual("", self.not_kept())
         self.assertEqual("aws_s3_bucket_policy.a", self.not_kept(block("aws_s3_bucket_policy.a", "bucket = module.logs.id")))
+
+
+class ANameThatIsTaken(Told):
+    GROUP = block("aws_db_parameter_group.a", 'name = "a"', 'family = "postgres«15¦16»"', "lifecycle { create_before_destroy = true }")
+    USERS = {"attached": block("aws_db_instance.a", "parameter_group_name = aws_db_parameter_group.a.name"),
+             "through a local": block("locals", "group = aws_db_parameter_group.a.name")
+             + block("aws_db_instance.a", "parameter_group_name = local.group"),
+             "unused": "", "only ordered": block("aws_db_instance.a", "depends_on = [aws_db_parameter_group.a]"),
+             "in a text": block("aws_iam_policy.a", "policy = aws_db_parameter_group.a.arn")}
+    WAYS = """
+        attached  ->  a new name
+        through a local  ->  a new name
+        unused  ->  both
+        only ordered  ->  both
+        in a text  ->  both"""
+
+    def ways_in(self, told):
+        self.assertIn("name_prefix", told)
+        return "both" if "remove create_before_destroy" in told else "a new name"
+
+    def test_is_freed_only_by_a_new_name_while_something_is_attached(self):
+        self.agree(self.WAYS, lambda user: self.ways_in(self.told(self.GROUP + self.USERS[user])))
+
+    def explained(self, user):
+        self.files({"main.tf": self.GROUP.replace("«15¦16»", "16") + self.USERS[user], "error.txt": (
+            "Error: creating RDS DB Parameter Group (a): DBParameterGroupAlreadyExists: Parameter group a already exists\n\n"
+            '  with aws_db_parameter_group.a,\n  on main.tf line 1, in resource "aws_db_parameter_group" "a":\n')})
+        return self.ways_in(" ".join(self.run_main("explain", "error.txt").out.split()))
+
+    def test_also_in_explain(self):
+        self.agree(self.WAYS, self.explained)
