@@ -390,6 +390,8 @@ class OneProvider(Source):
         ``lists`` has other texts for the files beside the tool.
         """
         shutil.copytree(write.HERE, self.path("code/tools/type_table"), dirs_exist_ok=True)
+        if "corrections" in lists:
+            lists.setdefault("corrected_parts", "")
         lists.setdefault("providers", "helm | from hashicorp/terraform-provider-helm\ngithub | from a/b")
         self.files({f"code/tools/type_table/{name}.txt": text for name, text in lists.items()})
         head = (CODE / "main.py").read_text().partition('\nTYPE_TABLE = r"""\n')[0]
@@ -553,7 +555,7 @@ class Corrections(Source):
         self.assertEqual({"sometimes": ["a"], "always": ["b"], "data": []}, row)
         self.assertRaises(ValueError, list, rows.corrections_in("x_y | data"))
 
-    def test_the_table_has_all_of_them(self):
+    def test_the_table_contradicts_none_of_them(self):
         table = {name: main.written_row(name) for name, _ in self.corrections()}
         corrected = {name: dict(row) for name, row in table.items()}
         for name, fields in self.corrections():

@@ -9,6 +9,7 @@ from itertools import groupby
 from provider_rules import Argument, Rules
 
 Row = dict[str, list[str]]
+Corrections = list[tuple[str, list[list[str]]]]  # each name with its fields
 DEEPEST_DEFAULT = 4  # names in a path; below that, a row only says that it does not know the defaults
 DEEPEST_ARGUMENT = 2  # names in a path; below that, a row does not say which arguments there are
 BY_RELEASE = ("counted", "kept", "defaults", "sets", "hashed", "loose")  # the other facts are those of the newest release
@@ -159,10 +160,23 @@ def harmless_in(text: str) -> set[str]:
     return found
 
 
+def path_of(word: str) -> str:
+    """Return the argument that a word of a row is about."""
+    return re.split("[=@]", word)[0]
+
+
+def decided_by(corrections: Corrections) -> dict[str, set[str]]:
+    """Map each corrected row to the parts that no longer say what the source does, such as "always:name"."""
+    found: dict[str, set[str]] = {}
+    for name, fields in corrections:
+        for words in fields:
+            field, *words = words[1:] if words[0] == "no" else words
+            found.setdefault(name, set()).update([f"{field}:{path_of(each)}" for each in words] or [field])
+    return found
+
+
 def correct(row: Row, fields: list[list[str]]) -> None:
     """Change a row. "no FIELD WORDS" takes words out, and a word for a path takes the place of another for it."""
-    def path_of(word: str) -> str:
-        return re.split("[=@]", word)[0]
     for field, *words in fields:
         is_removal = field == "no"
         field, *words = words if is_removal else (field, *words)
@@ -179,10 +193,15 @@ def line_of(name: str, row: Row, order: list[str]) -> str:
     return " | ".join([name, *map(" ".join, fields)])
 
 
+def named_arguments(line: str) -> set[str]:
+    """Return the arguments that the rules and defaults of a row name for all releases."""
+    words = [word for field in re.findall(r"\| (?:always|sometimes|kept|defaults) ([^|]*)", line) for word in field.split()]
+    return {re.split("[.=]", word)[0] for word in words if "@" not in word}
+
+
 def without_named_arguments(line: str) -> str:
     """Let a "+" stand for the arguments that other fields of a long row name, as main.py explains."""
-    words = [word for field in re.findall(r"\| (?:always|sometimes|kept|defaults) ([^|]*)", line) for word in field.split()]
-    names = {re.split("[.=]", word)[0] for word in words if "@" not in word}
+    names = named_arguments(line)
     own = re.search(r"\| arguments (?:[^|\s]*[=@]\S* )*([\w,-]+)(?!\S)", line)
     if not own or not names <= {*own[1].split(",")} or len(",".join(names)) < 60:
         return line
@@ -198,4 +217,19 @@ def shortened(lines: list[str]) -> list[str]:
         name, _, fields = line.partition(" ")
         short = f"{name} | like {firsts.setdefault(fields, name)}"
         found.append(short if firsts[fields] != name and len(line) > len(short) + 60 else line)
+    return found
+
+
+def rows_in(lines: list[str]) -> dict[str, Row]:
+    """Return the rows of a table as they were before ``shortened``."""
+    found: dict[str, Row] = {}
+    for line in lines:
+        name, *fields = map(str.strip, line.split("|"))
+        row = {field: words for field, *words in map(str.split, fields)}
+        if "like" in row:
+            row = {field: [*words] for field, words in found[row["like"][0]].items()}
+        for at, word in enumerate(row.get("arguments", ())):
+            if word.startswith("+"):
+                row["arguments"][at] = ",".join(sorted(named_arguments(line).union(word.split(",")[1:])))
+        found[name] = row
     return found

@@ -1,9 +1,20 @@
 #!/usr/bin/env python3
 """Write the table of types at the end of main.py, from the source of the providers and from corrections.txt.
 
+To correct a rule, you need no clone and no network:
+
+1. Add a paragraph to corrections.txt, with its reason. If aws_vpc were replaced by an edit of its tags:
+
+       # The reason, and where it can be read.
+       aws_vpc | always tags
+
+   "no always tags" takes a rule out. The section "facts about types" of main.py explains each field.
+2. Run write.py without arguments, and read the result with "git diff --word-diff code/main.py".
+3. Commit corrected_parts.txt too. With it, write.py notices a deleted correction, which only the source can undo.
+
 providers.txt lists the providers. CLONES is a folder with a clone of each that is to be read, with its tags. The rows
-of the other providers stay as they are. Every release is read from the oldest major one on, patches and pre-releases
-too. That takes seconds for a small provider, and many minutes for a large one.
+of the other providers only get their corrections. Every release is read from the oldest major one on, patches and
+pre-releases too. That takes seconds for a small provider, and many minutes for a large one.
 
 Every type that is read completely gets its rules. Its row is "unlabelled", unless corrections.txt says what is lost with
 it, or harmless_types.txt that nothing is. A type with neither rules nor a label gets no row. Both kinds are printed, and
@@ -35,7 +46,7 @@ import subprocess
 import sys
 import textwrap
 import time
-from collections.abc import Container, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import closing
 from itertools import groupby
@@ -45,11 +56,14 @@ from typing import NamedTuple, Optional
 from go_source import TREE_ENTRY, Repository, Revision
 from older_rules import Releases, major_of, rows_of_removed_types, with_older_rules
 from provider_rules import Argument, Rules, rules_by_release
-from rows import Row, correct, corrections_in, harmless_in, line_of, row_of, shortened
+from rows import Corrections, Row, correct, corrections_in, decided_by, harmless_in, line_of, row_of, rows_in, shortened
 from unread_releases import Readings, with_doubts
 
 HERE = Path(__file__).parent
 MAIN = HERE.parents[1] / "main.py"
+CORRECTED = HERE / "corrected_parts.txt"
+CORRECTED_HEAD = "# write.py writes this: the parts of each row that corrections.txt has decided in the place of the source.\n"
+TABLE = re.compile(r'''(?s)\nTYPE_TABLE = r"""\n(.*?)"""''')
 REPOSITORY = r"[\w.-]+/[\w.-]+"
 FIELD = (rf"from( {REPOSITORY}(@\d+)?)+|source( [a-z0-9_-]+/[a-z0-9_-]+)+|labelled|oldest \d+"
          rf"|older( {REPOSITORY})?( \d+)+|twin {REPOSITORY}|unrated")
@@ -319,55 +333,90 @@ def mark_unlabelled(provider: str, names: set[str], rows: dict[str, Row]) -> Non
     report(f"{provider}: these types get no row. They have no label, and their rules were not read completely:", names - rated)
 
 
-def with_table(source: str, rows: dict[str, Row], unread: Container[str] = ()) -> str:
-    """Return main.py with another table, in which the rows of the unread providers stay.
-
-    The fields stand in the order in which main.py explains them.
-    """
+def with_table(source: str, rows: dict[str, Row]) -> str:
+    """Return main.py with another table. The fields stand in the order in which main.py explains them."""
     order = re.findall(r"(?m)^#   (\w+)", source[source.index("# --- facts about types"):source.index("\nTypeRow = ")])
-    start = source.index('\nTYPE_TABLE = r"""\n') + len('\nTYPE_TABLE = r"""\n')
-    end = source.index('"""', start)
-    lines = [line for line in source[start:end].splitlines() if provider_of(line.partition(" ")[0]) in unread]
-    new_rows = sorted(name for name in rows if provider_of(name) not in unread)
-    for _, names in groupby(new_rows, provider_of):  # no row may be "like" one of another provider
+    for name, row in rows.items():
+        for field in sorted(row.keys() - {*order}):
+            sys.exit(f'corrections.txt: "{field}" of {name} is no field. "facts about types" in main.py lists them.')
+    lines = []
+    for _, names in groupby(sorted(rows), provider_of):  # no row may be "like" one of another provider
         lines += shortened([line_of(name, rows[name], order) for name in names])
-    lines.sort(key=lambda line: line.partition(" ")[0])
+    start, end = TABLE.search(source).span(1)
     return source[:start] + "\n".join([*lines, ""]) + source[end:]
+
+
+def is_type(name: str) -> bool:
+    """Return whether a row is that of a resource type."""
+    return "_" in name and "*" not in name and not name.startswith("data.")
+
+
+def refuse_what_needs_source(corrections: Corrections, rows: dict[str, Row], unread: dict[str, Provider]) -> None:
+    """Stop if the rows that we have of some providers cannot take the corrections, and name the clones."""
+    lines = CORRECTED.read_text().splitlines()[1:]
+    before = {name: {*parts} for name, *parts in map(str.split, lines)}
+    now = decided_by(corrections)
+    faults = {name: f"The correction of {', '.join(sorted(gone))} for {name} is deleted. Only the source can undo it,"
+                    " but a further line can correct it again."
+              for name in before if (gone := before[name] - now.get(name, set()))}
+    faults.update((name, f"{name} has no row to correct. If its name is right, its rules are only in the source.")
+                  for name in now.keys() - before.keys() - rows.keys() if is_type(name))
+    for name in sorted(faults):
+        if provider := unread.get(provider_of(name)):
+            sources = dict.fromkeys(filter(None, [*provider.repositories, provider.older_repository, provider.twin]))
+            sys.exit(f"{faults[name]}\nNothing was written. Clone {' and '.join(sources)} into a folder CLONES, and run:\n"
+                     f"    write.py CLONES {provider.name}")
 
 
 def main() -> None:
     known = providers_in((HERE / "providers.txt").read_text())
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("clones", type=Path, metavar="CLONES")
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("clones", nargs="?", type=Path, metavar="CLONES", help="without it, no source is read")
     parser.add_argument("providers", nargs="*", metavar="PROVIDER", help="a name from providers.txt (default: all)")
     parser.add_argument("--cache", type=Path, metavar="FOLDER", help="keep what was read there, to try corrections quickly")
     options = parser.parse_args()
     if strangers := sorted(set(options.providers) - known.keys()):
         parser.error(f"{strangers[0]} is not among the providers that are read; add it to providers.txt")
-    clones = {name: clones_of(known[name], options.clones) for name in options.providers or known}
-    corrections = list(corrections_in((HERE / "corrections.txt").read_text()))
-    harmless = harmless_in((HERE / "harmless_types.txt").read_text())
+    clones = {name: clones_of(known[name], options.clones) for name in options.providers or known if options.clones}
+    try:
+        corrections = list(corrections_in((HERE / "corrections.txt").read_text()))
+        harmless = harmless_in((HERE / "harmless_types.txt").read_text())
+    except ValueError as error:
+        sys.exit(str(error))
     holders = {name for name, fields in corrections if any(field[0] == "data" for field in fields)}
     if both := sorted(harmless & holders):
         sys.exit(f"{both[0]} is in harmless_types.txt, but corrections.txt gives it data. Take it out of one of them.")
+    # 1. A provider whose source is not read starts from the rows that we have.
+    source = MAIN.read_text(encoding="utf-8")
+    unread = {name: provider for name, provider in known.items() if provider.is_rated and name not in clones}
+    rows = {name: row for name, row in rows_in(TABLE.search(source)[1].splitlines()).items() if provider_of(name) in unread}
+    refuse_what_needs_source(corrections, rows, unread)
+    kept = set(filter(is_type, rows))
+    report("These types of harmless_types.txt get a row only from their source:",
+           {name for name in harmless - kept if provider_of(name) in unread})
+    # 2. The others start from their source.
     if options.cache:
         options.cache.mkdir(exist_ok=True)
-    rows: dict[str, Row] = {}
     types: dict[str, set[str]] = {}
     with ProcessPoolExecutor() as pool:
         jobs = {name: pool.submit(read_provider, known[name], clones[name], options.cache) for name in clones}
         for provider, job in jobs.items():
             found, types[provider] = job.result()
             rows.update(found)
-    for name, fields in corrections:
-        is_type = "_" in name and "*" not in name and not name.startswith("data.")
-        correct(rows.setdefault(name, {"unrated": []} if is_type else {}), fields)
-    for name in harmless:
-        rows.setdefault(name, {"unrated": []})
+    # 3. All get their corrections and labels.
+    for name, fields in [*corrections, *((name, []) for name in harmless)]:
+        if name in kept or not (is_type(name) and provider_of(name) in unread):
+            correct(rows.setdefault(name, {"unrated": []} if is_type(name) else {}), fields)
+    for name in kept & (harmless | holders):
+        rows[name].pop("unlabelled", None)
+    for name in sorted(kept - harmless - holders):
+        if rows[name].keys().isdisjoint({"unlabelled", "data"}):  # it has left harmless_types.txt
+            types.setdefault(provider_of(name), set()).add(name)
     for provider, names in types.items():
         mark_unlabelled(provider, names - harmless - holders, rows)
-    unread = {name for name, provider in known.items() if provider.is_rated and name not in clones}
-    MAIN.write_text(with_table(MAIN.read_text(), rows, unread))
+    MAIN.write_text(with_table(source, rows), encoding="utf-8")
+    CORRECTED.write_text(CORRECTED_HEAD + "".join(f"{name} {' '.join(sorted(parts))}\n"
+                                                  for name, parts in sorted(decided_by(corrections).items())))
 
 
 if __name__ == "__main__":
