@@ -262,10 +262,16 @@ class Called(unittest.TestCase):
         self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394", "7fcf6bf", "723c31e",
                           "4f26ef0", "53e460d", "19a79ef", "2b3d21c", "e7c337d", "9f4f47d", "fc0e547", "73791a0", "3222ca4",
                           "5ace89b", "5ab4284", "4cbd321", "a45d879"],
-                         [each["release"] for each in releases])
+                         [each["release"] for each in releases if "version" not in each])
         for each in releases:
             changed = [name for name, old in each["has"].items() if name not in now or not still_fits(name, old, now[name])]
             self.assertEqual(each.get("changed", []), changed, each["release"])
+
+    def test_no_release_since_1_22_is_missing_up_to_the_previous_one(self) -> None:
+        recorded = {json.loads(line).get("version") for line in (RECORDED / "interfaces.jsonl").read_text().splitlines()}
+        major, minor, patch = map(int, main.VERSION.split(".")[:3])
+        earlier = [f"{major}.{each}.0" for each in range(22, minor)] + [f"{major}.{minor}.{each}" for each in range(patch)]
+        self.assertEqual([], [each for each in earlier if each not in recorded], "Record them with interface.py.")
 
     def test_a_cause_has_four_values_and_still_knows_whether_it_is_whole(self) -> None:
         cause = main.Cause("a", "b.c", None, False, False)

@@ -54,7 +54,8 @@ def main() -> None:
     sys.path.insert(0, str(CODE))
     from main import __all__ as names
     release = release_at(sys.argv[1])
-    print(json.dumps({"release": sys.argv[1], "has": interface_of(release, getattr(release, "__all__", names))}))
+    has = interface_of(release, getattr(release, "__all__", names))
+    print(json.dumps({"release": sys.argv[1], "version": getattr(release, "VERSION", ""), "has": has}))
 
 
 if __name__ == "__main__":
