@@ -24,6 +24,7 @@ from typing import Any, Iterator, NamedTuple
 CODE = Path(__file__).resolve().parents[2]
 MAIN = CODE / "main.py"
 LEAST_IN_ALL, LEAST_IN_A_SECTION = 95, 90
+EVERY_FILE = "test*.py"
 
 
 class Share(NamedTuple):
@@ -50,11 +51,11 @@ def banners(source: str, rule: str) -> Iterator[tuple[str, range]]:
         yield name, range(start, end)
 
 
-def all_specs(code: Path) -> list[unittest.TestCase]:
-    """Return the specs of a directory such as code/, all to be run in this process."""
+def all_specs(code: Path, files: str = EVERY_FILE) -> list[unittest.TestCase]:
+    """Return the specs in some files of a directory such as code/, all to be run in this process."""
     os.environ["MINIGRAPH_ONE_PROCESS"] = "1"
     specs = []
-    pending = [unittest.defaultTestLoader.discover(str(code / "tests"))]
+    pending = [unittest.defaultTestLoader.discover(str(code / "tests"), files)]
     while pending:
         item = pending.pop()
         if isinstance(item, unittest.TestSuite):
@@ -64,7 +65,7 @@ def all_specs(code: Path) -> list[unittest.TestCase]:
     return specs
 
 
-def measured(data_file: str, by_spec: bool = True) -> Any:
+def measured(data_file: str, by_spec: bool = True, files: str = EVERY_FILE) -> Any:
     """Run the specs and return their coverage, ``by_spec`` with a context for each. Exit if one fails."""
     import coverage
 
@@ -84,7 +85,7 @@ def measured(data_file: str, by_spec: bool = True) -> Any:
 
     measure.erase()
     measure.start()
-    specs = all_specs(CODE)
+    specs = all_specs(CODE, files)
     names, start = iter([spec.id() for spec in specs]), time.monotonic()
     switch_context(next(names))
     runner = unittest.TextTestRunner(resultclass=Result)  # type: ignore[arg-type]

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """Put small faults into the functions that answer questions, and print those that no spec notices.
 
-    python3 code/tools/spec_quality/mutate.py [COUNT] [--seed N] [--only NAME] [--measured FILE]
+    python3 code/tools/spec_quality/mutate.py [COUNT] [--seed N] [--only NAME] [--specs FILES] [--measured FILE]
 
 It works on a copy, one fault at a time. It runs only the specs that reach the changed line, the
 quickest first, until one fails. To know them it measures the suite (`pip install coverage`), unless
 FILE is from `covered.py --keep FILE` on the same main.py. NAME is a part or a section.
+FILES is a pattern such as test_04*.py, if only those specs are to be measured and run.
 Half of the faults are slips, such as an inverted comparison. The others are dropped conditions,
 which is what a simplification gets wrong.
 A survivor may be harmless, such as another size of a cache: read each one.
@@ -203,6 +204,7 @@ def main() -> int:
     parser.add_argument("count", nargs="?", type=int, default=40)
     parser.add_argument("--seed", type=int, default=random.randrange(10**6))
     parser.add_argument("--only", metavar="NAME", action="append")
+    parser.add_argument("--specs", metavar="FILES", default=covered.EVERY_FILE)
     parser.add_argument("--measured", metavar="FILE")
     parser.add_argument("--run", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
@@ -225,7 +227,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as scratch:
         data_file, count = options.measured or f"{scratch}/coverage", 0
         if not options.measured:
-            covered.measured(data_file)
+            covered.measured(data_file, files=options.specs)
         for node, _, new in survivors(drawn, source, data_file, scratch):
             count += 1
             place = f"main.py:{node.lineno}:{node.col_offset + 1}"

@@ -33,6 +33,7 @@ import block_plans
 import block_verdicts
 from block_edits import Drawing
 from made_up_values import NEEDED, covers, sample
+from rows import rows_in
 from scratch_stack import SETTINGS, UNKNOWN, Resource, Tofu
 
 Row = dict[str, list[str]]
@@ -206,18 +207,16 @@ def proposal(trials: list[Trial], shared: Row) -> str:
     return " | ".join([trials[0].type, *fields])
 
 
-def has_own_rules(name: str, fields: list[str]) -> bool:
+def has_own_rules(name: str, row: Row) -> bool:
     """Return whether a row has rules to check, and not only facts or those of a data source."""
-    return "*" not in name and not name.startswith("data.") and "unrated" not in map(str.strip, fields)
+    return "*" not in name and not name.startswith("data.") and "unrated" not in row
 
 
 def read_table(file: Path) -> dict[str, Row]:
     """Return the rows that have rules in a file: in its TYPE_TABLE, or in all of it."""
     text = file.read_text(encoding="utf-8").split('\nTYPE_TABLE = r"""')[-1].split('"""')[0]
-    rows = (line.split("|") for line in text.strip().splitlines())
-    table = {name.strip(): {words[0]: words[1:] for words in map(str.split, fields)}
-             for name, *fields in rows if has_own_rules(name, fields)}
-    return {name: table[row["like"][0]] if "like" in row else row for name, row in table.items()}
+    table = rows_in(text.strip().splitlines())
+    return {name: row for name, row in table.items() if has_own_rules(name, row)}
 
 
 def report(tofu: Tofu, types: list[str], table: dict[str, Row], shared: Row) -> Iterator[str]:
