@@ -48,6 +48,13 @@ are the smaller ones, where a and b are terraform_data resources:
 - A module's count, for_each or enabled reads a file that the apply writes, and so loses an instance during the apply.
   We finish with the planned instances, where OpenTofu can stop.
 - An output that reads a file fails here if the same apply deletes its local_file. OpenTofu races with the delete.
+- Two local_file resources share a filename, and -target destroys the last writer. A later destroy can leave the file.
+- A file that the plan has read is deleted before its use. We use the planned value, where OpenTofu stops.
+- A module's for_each loses a planned key during the apply, and an output needs that each.value. We report an error, as
+  Terraform does, and the next apply stores the output.
+
+In both, an output that the plan knew wholly keeps its planned value if the apply writes a file that it reads, except that
+a saved plan does not keep the outputs of child modules. count, for_each and enabled keep their planned instances.
 """
 
 from __future__ import annotations
