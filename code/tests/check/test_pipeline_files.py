@@ -149,10 +149,19 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
             for script in ("terraform -chdir=app apply -var-file={}", "terraform -chdir=$STACK apply -var-file={}")])
 
     def test_a_job_may_stop_naming_a_file_that_terraform_now_loads_by_itself(self):
-        for options in ("env/prod/terraform.tfvars« -var-file=common.tfvars¦»", "uat.tfvars« -var-file=common.tfvars¦»"):
-            self.assertFalse(self.is_reported(options, "common.auto.tfvars", "size = 1"), options)
+        for script in ("terraform apply -var-file=env/prod/terraform.tfvars« -var-file=common.tfvars¦»",
+                       "terraform apply« -var-file=common.tfvars¦»"):
+            self.assertFalse(self.is_reported("", "common.auto.tfvars", "size = 1", script), script)
 
-    def test_but_not_one_whose_variables_no_new_file_sets(self):
+    def test_but_not_if_it_is_in_another_stack_has_other_values_or_now_loses_to_a_file_that_stays(self):
+        dropped = "« -var-file=common.tfvars¦»"
+        other = {"db/main.tf": AnExchangedValue.STACK, "db/terraform.tfvars": "«¦size = 1»"}
+        self.assertTrue(self.is_reported(f"env/prod/terraform.tfvars{dropped}", more=other))
+        self.assertTrue(self.is_reported(f"env/prod/terraform.tfvars{dropped}", "common.auto.tfvars", "size = 3"))
+        for kept in ("uat.tfvars", "$STAGE.tfvars"):
+            self.assertTrue(self.is_reported(kept + dropped, "common.auto.tfvars", "size = 1"), kept)
+
+    def test_nor_one_whose_variables_no_new_file_sets(self):
         for added in ((), ("other.auto.tfvars", 'stage = "a"'), ("sizes.tfvars", "size = 1")):
             self.assertTrue(self.is_reported("uat.tfvars« -var-file=common.tfvars¦»", *added), added)
             self.assertTrue(self.is_reported("", *added, script="terraform apply« -var-file=common.tfvars¦»"), added)
