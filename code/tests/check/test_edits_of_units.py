@@ -145,7 +145,18 @@ class WhatTerragruntCopiesAndWrites(Units):
         self.assertEqual(["fail", "pass"], [self.verdict({UNIT: unit("db", "«¦" + generate(name, '""') + "»")})
                                             for name in ("main.tf", "other.tf")])
 
-    def test_unless_it_is_skipped(self):
+    def test_one_that_may_not_be_written_hides_no_edit_of_that_file(self):
+        for more in (generate("main.tf", '""', 'disable = run_cmd("is-off") == "yes"'),
+                     generate("${get_terragrunt_dir()}/main.tf", '""'),
+                     generate("main.tf", '""').replace('"overwrite"', '"overwrite_terragrunt"')):
+            self.assertNotEqual("pass", self.verdict({UNIT: unit("db", more), MODULE: BUCKET.replace('= "a"', '= "«a¦b»"')}), more)
+
+    def test_a_disabled_block_that_removes_a_file_of_the_module_is_a_risk(self):
+        for name, switch, verdict in (("main.tf", '"true"', "risk"), ("main.tf", "true", "risk"), ("other.tf", "true", "pass")):
+            more = generate(name, '"locals {}"', f"disable = {switch}", 'if_disabled = "remove"')
+            self.assertEqual(verdict, self.verdict({UNIT: unit("db", f"«¦{more}»")}), more)
+
+    def test_an_empty_file_that_is_skipped_overwrites_nothing(self):
         more = generate("main.tf", '""').replace("overwrite", "skip")
         self.assertEqual("pass", self.verdict({UNIT: unit("db", f"«¦{more}»")}))
 
