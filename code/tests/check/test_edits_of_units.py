@@ -111,6 +111,10 @@ class AFileOfReadTfvarsFile(Units):
         for text in ('name = lower("«a¦b»")', 'name = "«a¦b»"\nother = var.x', 'name = "«a¦b»"\n{'):
             self.assertEqual("risk", self.edited("s.txt", text), text)
 
+    def test_or_if_terragrunt_rejects_it(self):
+        self.assertEqual("risk", self.edited("s.txt", 'name = "b"«¦\ntags {}»'))
+        self.assertEqual("risk", self.edited("s.json", '«¦\ufeff»{"name": "b"}'))
+
 
 class ASwitchMayBeAText(Units):
 

@@ -83,6 +83,9 @@ class WhatYamldecodeRejectsIsNoKnownValue(unittest.TestCase):
         self.check(dict.fromkeys(["a: b\n \t\nc: d", "a:\n  b: c\n   \t# d\n", "a: b\n \t\n  c", "a: b\t\nc:\td",
                                   'a: [\n\t"b"\n\t]', "a: |\n  b\n  \t\n", 'a: "b\n\t\n c"', "a\n\t\n"], 0))
 
+    def test_a_key_stands_on_one_line(self):
+        self.check({'"a\n  b": c': 2, 'a: "b\n  c"': 0})
+
     def test_double_quotes_take_only_the_escapes_of_the_language(self):
         self.check({r'a: "b\.c"': 1, 'a: b\n"c\\/": d': 2, r'{"\/": 1}': 1, r'["\x4"]': 1, r'"\ud83d\ude00"': 1,
                     r'"\U00110000"': 1, r'a: "b\\.c \" \u00e9 \x41 \U0001F600"': 0, r"a: 'b\.c'": 0, r"a: b\.c": 0})
