@@ -41,6 +41,10 @@ class WhatItSays(unittest.TestCase):
                 plan = read(f"{start}{total(change=count)}\nChanges to Outputs:\n  + o = {value}\n")
                 self.assertEqual((False, count), (plan.source.is_cut_off, len(plan.changes)), value)
 
+    def test_quotes_in_the_prefix_of_a_log_begin_no_value(self):
+        lines = (printed("x.y will be destroyed") + total(destroy=1)).splitlines(keepends=True)
+        self.assertEqual(["x.y"], [each.name for each in read("".join(f'[job = "a"] {line}' for line in lines)).changes])
+
     def test_a_heading_behind_such_a_value_is_one(self):
         for end in ("EOT\n", "Terraform will perform the following actions:\n"):
             plan = read(f"o = <<EOT\n# a.b has changed\n{end}" + printed("x.y will be destroyed") + total(destroy=1))
