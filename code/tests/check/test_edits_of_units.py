@@ -45,7 +45,7 @@ class AUnitThatLosesItsCodeLosesItsObjects(Units):
         for edit, files in self.WAYS.items():
             told = self.report(files)
             self.assertIn(f"{edit} That destroys: * aws_s3_bucket.a, with its data", told)
-            self.assertIn("Correct its source, or delete the unit", told)
+            self.assertIn("correct its source, or delete the unit", told)
             self.assertNotRegex(told, r"(in|from|to) \S*\.tf\b|stay behind")
 
     def test_the_finding_stands_in_the_file_of_the_unit(self):
