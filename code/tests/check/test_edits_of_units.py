@@ -153,7 +153,8 @@ class WhatTerragruntCopiesAndWrites(Units):
         for more in (generate("main.tf", '""', 'disable = run_cmd("is-off") == "yes"'),
                      generate("${get_terragrunt_dir()}/main.tf", '""'),
                      generate("main.tf", '""').replace('"overwrite"', '"overwrite_terragrunt"')):
-            self.assertNotEqual("pass", self.verdict({UNIT: unit("db", more), MODULE: BUCKET.replace('= "a"', '= "«a¦b»"')}), more)
+            renamed = block("aws_s3_bucket.a", 'bucket = "«a¦b»"')
+            self.assertNotEqual("pass", self.verdict({UNIT: unit("db", more), MODULE: renamed}), more)
 
     def test_a_disabled_block_that_removes_a_file_of_the_module_is_a_risk(self):
         for name, switch, verdict in (("main.tf", '"true"', "risk"), ("main.tf", "true", "risk"), ("other.tf", "true", "pass")):

@@ -86,7 +86,8 @@ class AnObjectThatIsDestroyedBeforeTheUpdateOfItsUser(Told):
 class WhatAPasteKeeps(Told):
 
     def not_kept(self, more=""):
-        module = (block('variable "logs"', 'default = ""') + block("aws_s3_bucket.a") + block('output "id"', "value = aws_s3_bucket.a.id")
+        module = (block('variable "logs"', 'default = ""') + block("aws_s3_bucket.a")
+                  + block('output "id"', "value = aws_s3_bucket.a.id")
                   + block("aws_s3_bucket_logging.a", "bucket = aws_s3_bucket.a.id", "target_bucket = var.logs"))
         calls = block('module "logs"', 'source = "./m"') + block('module "reports"', 'source = "./m"', "logs = module.logs.id")
         told = self.told({"main.tf": f"{ROOT_MODULE}«{calls}{more}¦»", "m/main.tf": module})
@@ -99,7 +100,8 @@ class WhatAPasteKeeps(Told):
 
 
 class ANameThatIsTaken(Told):
-    GROUP = block("aws_db_parameter_group.a", 'name = "a"', 'family = "postgres«15¦16»"', "lifecycle { create_before_destroy = true }")
+    GROUP = block("aws_db_parameter_group.a", 'name = "a"', 'family = "postgres«15¦16»"',
+                  "lifecycle { create_before_destroy = true }")
     USERS = {"attached": block("aws_db_instance.a", "parameter_group_name = aws_db_parameter_group.a.name"),
              "through a local": block("locals", "group = aws_db_parameter_group.a.name")
              + block("aws_db_instance.a", "parameter_group_name = local.group"),

@@ -168,7 +168,8 @@ class InAForecast(Specs):
                 ->  update aws_vpc.a: v "1-1" -> "1-2" (line 3)
             v = local.a; a = <<-T; one; «two¦three»; T
                 ->  update aws_vpc.a: v "one\ntwo\n" -> "one\nthree\n" (line 2)
-            v = local.a & w = local.b; a = «1¦2»; b = «3¦4»  ->  update aws_vpc.a: v 1 -> 2 (line 2)
+            v = local.a & w = local.b; a = «1¦2»; b = «3¦4»
+                ->  update aws_vpc.a: v 1 -> 2 (line 2), and other values too
             v = local.a & cidr_block = local.b; a = «1¦2»; b = «3¦4»
                 ->  replace aws_vpc.a: cidr_block 3 -> 4 (line 3)
             «v = 1¦»; a = 1  ->  update aws_vpc.a: v 1 -> null (line 4)

@@ -146,6 +146,7 @@ class AWriteThatFails(Engine):
 class ASignalWaitsUntilTheStateFileIsWhole(Engine):
     AFTER_TRUNCATE = """
 import sys
+signal.signal({number}, signal.SIG_DFL)  # a job in the background ignores some
 def send(frame, event, called):
     if event == "c_return" and called.__name__ == "truncate":
         sys.setprofile(None)

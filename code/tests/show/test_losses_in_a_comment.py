@@ -86,7 +86,8 @@ class ADeletedStack(Committed):
 
     def test_passes_and_names_what_holds_data(self):
         shown = self.comment(block("aws_s3_bucket.files", "count = 2"), block("aws_vpc.a"), *DATABASE.values())
-        self.assertIn("4 objects are left behind in old. Data may stay in `aws_db_instance.orders`, `aws_s3_bucket.files`.\n", shown)
+        self.assertIn("4 objects are left behind in old."
+                      " Data may stay in `aws_db_instance.orders`, `aws_s3_bucket.files`.\n", shown)
 
     def test_an_ip_address_is_no_data(self):
         self.assertNotIn("Data", self.comment(block("aws_eip.a"), block("aws_vpc.a")))

@@ -95,7 +95,8 @@ class AlikeThingsShareALine(Report):
         many = "".join(block(f"aws_s3_bucket.n{at}") for at in range(30))
         text = self.after({"main.tf": many + block("x_y.a")}, {"main.tf": block("x_y.a")}).out
         self.assertEqual((1, 1), (text.count("error (data-loss): Blocks are removed"), text.count("minigraph:ignore")))
-        self.assertLessEqual(text.count("\n") - 30 * 4, 50)  # without the paste, which is whole
+        self.assertEqual(24, text.count(", with its data"))
+        self.assertLessEqual(text.count("\n") - 30 * 4 - 24, 44)  # without the paste, which is whole, and those names
         self.assertEqual(30, text.count("destroy = false"))
 
     def test_further_causes_get_one_line_each(self):
