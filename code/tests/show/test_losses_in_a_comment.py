@@ -34,6 +34,11 @@ class TheHeadline(Comments):
         _, shown = self.comment(log_groups(2) | DATABASE)
         self.assertRegex(shown, r"\A.*log_group.g0` is removed, and there are 2 more causes of loss\n")
 
+    def test_leaves_a_full_comment_within_the_limit_of_github_however_long_it_is(self):
+        whole, _ = self.comment({f"{each}.tf": lost("aws_s3_bucket", f"{'b' * 900}{each}") for each in range(40)})
+        self.assertIn("Left out to fit", whole)
+        self.assertLessEqual(len(whole.encode()), 65_536)
+
     def test_of_a_single_loss_counts_no_other_finding_or_risk(self):
         _, shown = self.comment(DATABASE | {"z.tf": block("acme_thing.a")})
         self.assertRegex(shown, r"\A.*`aws_db_instance.orders` is removed\n")
