@@ -76,8 +76,8 @@ class AnObjectThatIsDestroyedBeforeTheUpdateOfItsUser(Told):
         return next(each["message"] for each in found if each["rule"] == "removed-too-early")
 
     def test_is_told_with_a_condition_if_that_update_may_be_a_replacement(self):
-        self.assertEqual("If the plan updates acme_thing.a in place, aws_security_group.old is destroyed before the"
-                         " update that makes acme_thing.a stop using it.", self.claim("acme_thing", "group = {}"))
+        self.assertEqual("If the plan updates acme_thing.a in place, as it may, aws_security_group.old is destroyed"
+                         " before the update that makes acme_thing.a stop using it.", self.claim("acme_thing", "group = {}"))
 
     def test_and_flatly_if_it_is_sure(self):
         self.assertRegex(self.claim("aws_instance", "vpc_security_group_ids = [{}]"), r"\Aaws_security_group.old is destroyed")
