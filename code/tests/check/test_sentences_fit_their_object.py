@@ -94,6 +94,14 @@ class WhatAPasteKeeps(Told):
         self.assertIn("from = module.reports", told)
         return told.partition("these dependents: ")[2].partition(". ")[0]
 
+    def test_also_counts_if_a_command_keeps_instances(self):
+        module = (block('variable "logs"', 'default = ""') + block("aws_s3_bucket.a")
+                  + block('output "id"', "value = aws_s3_bucket.a.id") + block("aws_s3_bucket_policy.a", "bucket = var.logs"))
+        calls = (block("locals", "n = «2¦1»") + block('module "a"', 'source = "./m"', "count = local.n")
+                 + block('module "b"', 'source = "./m"', "count = local.n", "logs = module.a[count.index].id"))
+        told = self.told({"main.tf": ROOT_MODULE + calls, "m/main.tf": module})
+        self.assertEqual((True, False), ("state rm 'module.b[1]'" in told, "does not keep" in told))
+
     def test_is_not_among_the_dependents_that_it_does_not_keep(self):
         self.assertEqual("", self.not_kept())
         self.assertEqual("aws_s3_bucket_policy.a", self.not_kept(block("aws_s3_bucket_policy.a", "bucket = module.logs.id")))
