@@ -129,6 +129,10 @@ class AWriteThatFails(Engine):
                 self.assertEqual(2, len(self.ids()))
             self.each_write_in_turn(check)
 
+    def test_in_a_command_on_the_state_says_what_to_run(self):
+        told = unwrapped(self.run_on(FillsUp(1000), "taint", "terraform_data.a[0]").err)
+        self.assertIn("no space left on device. No object is forgotten. Run the command again", told)
+
     def test_on_a_disk_of_any_size_cuts_nothing(self):
         for free in itertools.count(0, 2000):
             self.check_apply(disk := FillsUp(free))
