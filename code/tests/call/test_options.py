@@ -217,11 +217,11 @@ class Help(InStack):
     def test_the_general_help_says_that_a_risk_fails_only_on_request(self) -> None:
         self.assertIn("for a risk with 0, or 3 with -fail-on=risk", main.help_text(""))
 
-    def test_the_bare_program_shows_every_command_and_fails(self) -> None:
+    def test_the_bare_program_shows_every_command_but_the_needless_init_and_fails(self) -> None:
         self.assertEqual((self.run_main().status, self.run_main("-help").status), (1, 0))
         self.assertEqual(self.run_main().out, self.run_main("-help").out)
         shown = self.run_main().out
-        self.assertEqual([name for name in COMMANDS if f"minigraph {name}" not in shown], [])
+        self.assertEqual([name for name in COMMANDS if f"minigraph {name}" not in shown], ["init"])
         self.assertLessEqual(len(shown.splitlines()), 24)
 
     def test_no_line_is_wider_than_a_terminal(self) -> None:
