@@ -1,18 +1,21 @@
 """What a command does if its output is slow or full, or its input is no text."""
 from __future__ import annotations
 
+import errno
+import io
 import json
 import os
 import select
 import subprocess
 import sys
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import bytecode
 from engine import Engine, file, output, thing
 from native import block
-from support import unwrapped
+from support import main, unwrapped
 
 
 class AProcess(Engine):
@@ -42,6 +45,17 @@ class AllOutputArrivesOnANonBlockingPipe(AProcess):
             found = json.loads(self.read_late("output", "-json", unbuffered=unbuffered))
             self.assertEqual(300_000, len(found["o"]["value"]))
 
+    def test_also_for_a_program_that_calls_main(self):
+        self.applied(output("o", 'format("%300000s", "")'))
+        reader, writer = os.pipe()
+        os.set_blocking(writer, False)
+        with open(reader) as pipe, ThreadPoolExecutor() as pool:
+            text = pool.submit(pipe.read)
+            with open(writer, "w") as stream, mock.patch.multiple(sys, stdout=stream, __stdout__=stream,
+                                                                  stderr=io.StringIO()):
+                status = main.main([f"-chdir={self.directory}", "output", "-raw", "o"])
+            self.assertEqual((0, 300_000), (status, len(text.result())))
+
     def test_errors_too(self):
         self.root("".join(thing(f"a{number}", f"input = var.v{number}") for number in range(900)))
         self.assertEqual(self.refused("validate"), self.read_late("validate", unbuffered="1"))
@@ -57,6 +71,10 @@ class AStdoutThatTakesNoByte(AProcess):
                 told = process.communicate()[1].decode()
             self.assertEqual((1, True, False), (process.returncode, "no space left" in told, "Traceback" in told), told)
         self.assertEqual(["main.tf"], self.names())
+
+    def test_has_the_exit_code_of_an_error_of_its_command(self):
+        with mock.patch.object(main.View, "write_raw", side_effect=OSError(errno.ENOSPC, "No space left")):
+            self.assertEqual([1, 2], [self.run_main(*words).status for words in (["plan", "-json"], ["why", "-help"])])
 
 
 class AVariableWithAByteThatIsNotUtf8(Engine):
