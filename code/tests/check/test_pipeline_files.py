@@ -170,6 +170,13 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
         options = "env/prod/terraform.tfvars« -var-file=uat.tfvars¦»"
         self.assertTrue(self.is_reported(options, "a.auto.tfvars", 'stage = "a"\nsize = 1'))
 
+    def test_the_file_that_one_job_follows_excuses_no_other_job_that_drops_it(self):
+        script = ("terraform apply -var-file=uat.tfvars -var-file=«¦env/»common.tfvars\n"
+                  "terraform apply -var-file=env/prod/terraform.tfvars{}")
+        self.assertEqual([True, False], [
+            self.is_reported(options, "env/common.tfvars", "size = 1", script)
+            for options in ("« -var-file=common.tfvars¦»", " -var-file=«¦env/»common.tfvars")])
+
     def test_a_job_may_go_together_with_its_file(self):
         self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
 
