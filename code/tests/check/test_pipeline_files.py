@@ -181,6 +181,50 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
         self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
 
 
+class ATfvarsFileThatTerraformNowLoadsMustGiveEachJobWhatItHad(Edited):
+    STACK = (ROOT_MODULE + block('variable "stage"') + block('variable "team"', 'default = "none"')
+             + block("aws_s3_bucket.a", 'bucket = "${var.stage}-${var.team}"'))
+    FILES = {"app/main.tf": STACK, "app/dev.tfvars": 'stage = "dev"', "app/prod.tfvars": 'stage = "prod"',
+             "app/common.tfvars": '«team = "shop"¦»', "app/common.auto.tfvars": '«¦team = "shop"»'}
+    OTHER_STACK = {"db/main.tf": STACK, "db/prod.tfvars": 'stage = "prod"'}
+    DROPPED = "« -var-file=common.tfvars¦»"
+    DEV, PROD = f"apply -var-file=dev.tfvars{DROPPED}", f"apply -var-file=prod.tfvars{DROPPED}"
+
+    def is_reported(self, *commands, more=()):
+        script = "".join(f"terraform {each}\n" for each in commands)
+        return "deploy.sh" in self.left_out({**self.FILES, "deploy.sh": script, **dict(more)})
+
+    def test_backend_settings_other_variables_and_a_saved_plan_raise_no_doubt(self):
+        for command in ("init -backend-config=$STATE", f"{self.PROD} -var image=$TAG", "apply tfplan"):
+            self.assertFalse(self.is_reported(self.DEV, self.PROD, command), command)
+
+    def test_nor_does_a_job_of_another_stack(self):
+        self.assertFalse(self.is_reported(self.DEV, "-chdir=db apply -var-file=prod.tfvars", more=self.OTHER_STACK))
+
+    def test_jobs_that_also_swap_their_other_files_are_a_risk(self):
+        self.assertTrue(self.is_reported(self.DEV.replace("dev", "«dev¦prod»"), self.PROD.replace("prod", "«prod¦dev»")))
+
+    def test_so_is_a_job_that_never_passed_the_file_and_gets_it_now(self):
+        for command in ("apply -var-file=prod.tfvars", "apply -var-file=$FILE", "apply -var stage=qa",
+                        "init -backend-config=a; terraform apply -var-file=prod.tfvars"):
+            self.assertTrue(self.is_reported(self.DEV, command), command)
+            self.assertTrue(self.is_reported(self.DEV, more={"other.sh": f"terraform {command}"}), command)
+
+    def test_so_is_an_option_that_used_to_lose_to_the_file(self):
+        for option in ("-var team=ops", '-var "$NAME=ops"'):
+            self.assertTrue(self.is_reported(self.DEV, self.PROD.replace("apply", f"apply {option}")), option)
+
+    def test_so_is_another_file_that_terraform_loads_with_the_same_variable(self):
+        self.assertTrue(self.is_reported(self.DEV, self.PROD, more={"app/z.auto.tfvars": 'team = "ops"'}))
+
+    def test_so_is_a_path_by_which_another_stack_may_have_borrowed_the_file(self):
+        command = self.PROD.replace("common", "../app/common")
+        self.assertEqual([False, True], [self.is_reported(command, more=more) for more in ({}, self.OTHER_STACK)])
+
+    def test_so_is_a_path_that_also_means_a_file_which_stays(self):
+        self.assertTrue(self.is_reported(self.PROD, more={**self.OTHER_STACK, "db/common.tfvars": 'team = "ops"'}))
+
+
 class TheWorkOnAScript(Committed):
 
     def test_a_quote_that_ends_on_a_later_line_is_not_searched_in_every_way(self):
