@@ -145,12 +145,46 @@ class ASwitchMayBeAText(Units):
 
 class WhatTerragruntCopiesAndWrites(Units):
 
-    def test_an_empty_generated_file_overwrites_that_of_the_module(self):
-        self.assertEqual(["fail", "pass"], [self.verdict({UNIT: unit("db", "«¦" + generate(name, '""') + "»")})
-                                            for name in ("main.tf", "other.tf")])
+    def test_an_empty_generated_file_that_begins_or_ceases_to_overwrite_code_is_a_risk(self):
+        for edit in ("«¦{}»", "«{}¦»"):
+            self.assertEqual(["risk", "pass"], [self.verdict({UNIT: unit("db", edit.format(generate(name, '""')))})
+                                                for name in ("main.tf", "other.tf")])
 
-    def test_one_that_may_not_be_written_hides_no_edit_of_that_file(self):
-        for more in (generate("main.tf", '""', 'disable = run_cmd("is-off") == "yes"'),
+    def test_also_over_a_file_of_the_unit_and_by_a_switch_that_we_do_not_know(self):
+        own = {MODULE: "locals {}", "live/app/own.tf": BUCKET}
+        self.assertIn("A generate block may empty or remove own.tf",
+                      self.report({**own, UNIT: unit("db", "«¦" + generate("own.tf", '""') + "»")}))
+        self.assertEqual("risk", self.verdict({UNIT: unit("db", generate("main.tf", '""', 'disable = run_cmd("«a¦b»")'))}))
+
+    def test_so_is_a_block_that_moves_into_the_overwritten_file(self):
+        self.assertEqual("risk", self.verdict({UNIT: unit("db", generate("off.tf", '""')), MODULE: "locals {}\n" + GONE,
+                                               "modules/db/off.tf": "locals {}\n" + ADDED}))
+
+    def test_so_is_an_edit_of_an_if_disabled_that_we_do_not_know(self):
+        more = generate("main.tf", '""', "disable = true", 'if_disabled = run_cmd("«a¦b»")')
+        self.assertEqual("risk", self.verdict({UNIT: unit("db", more)}))
+
+    def test_so_is_an_edit_below_an_override_file_that_may_be_gone(self):
+        files = {MODULE: block("aws_s3_bucket.a", 'bucket = "«a¦b»"'), "modules/db/override.tf": BUCKET}
+        for settings in ((), ('disable = "true"', 'if_disabled = "remove"')):
+            self.assertEqual("risk", self.verdict({**files, UNIT: unit("db", generate("override.tf", '""', *settings))}))
+
+    def test_a_generated_file_with_contents_is_no_such_risk(self):
+        for name, text in (("p.tf", "locals { a = %s }"), ("a.auto.tfvars", "a = %s")):
+            more = generate(name, f'"{text % "«1¦2»"}"')
+            self.assertEqual("pass", self.verdict({UNIT: unit("db", more), f"modules/db/{name}": text % 0,
+                                                   MODULE: BUCKET + block('variable "a"')}), name)
+
+    def test_an_edit_of_another_file_is_judged_as_ever(self):
+        for more in (generate("off.tf", '""'), generate("off.tf", '""', "disable = true", 'if_disabled = "remove"')):
+            files = {UNIT: unit("db", more), "modules/db/off.tf": "locals {}«¦  # a comment is no edit»"}
+            self.assertEqual(["pass", "fail"], [
+                self.verdict({**files, MODULE: block("aws_s3_bucket.a", f"tags = {{ a = «1¦{value}» }}")})
+                for value in ("2", "local.undeclared")], more)
+
+    def test_an_empty_generated_file_hides_no_loss_in_the_file_that_it_may_overwrite(self):
+        for more in (generate("main.tf", '""'), generate("main.tf", '""', 'disable = run_cmd("is-off") == "yes"'),
+                     generate("main.tf", '""', "disable = feature.f.value") + block('feature "f"', "default = false"),
                      generate("${get_terragrunt_dir()}/main.tf", '""'),
                      generate("main.tf", '""').replace('"overwrite"', '"overwrite_terragrunt"')):
             renamed = block("aws_s3_bucket.a", 'bucket = "«a¦b»"')
