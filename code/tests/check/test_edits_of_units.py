@@ -129,11 +129,24 @@ class ASwitchMayBeAText(Units):
         more = generate("a.auto.tfvars", '"name = \\"«a¦b»\\""', 'disable = "false"')
         self.assertEqual("fail", self.verdict({UNIT: unit("db", more), MODULE: module}))
 
-    def with_dependency(self, switch):
-        dependency = block('dependency "d"', 'config_path = "../d"', 'mock_outputs = { name = "«a¦b»" }', switch)
-        return self.verdict({UNIT: unit("db", dependency, "inputs = { name = dependency.d.outputs.name }"),
+    FLAG = block('feature "off"', 'default = "true"')
+
+    def test_beside_a_feature_flag_it_hides_no_loss_as_a_job_may_set_that_flag(self):
+        contents = '"resource \\"aws_s3_bucket\\" \\"b\\" { bucket = \\"%s\\" }"'
+        switch = "disable = feature.off.value"
+        edits = (generate("b.tf", contents % "«a¦b»", switch), "«" + generate("b.tf", contents % "a", switch) + "¦»",
+                 generate("b.tf", contents % "a", f"«¦{switch}»"), generate("b.tf", '"locals { a = «1¦2» }"', switch))
+        self.assertEqual(["fail", "fail", "risk", "pass"], [self.verdict({UNIT: unit("db", self.FLAG, each)}) for each in edits])
+
+    def test_nor_a_changed_output_of_a_dependency(self):
+        self.assertEqual(["risk", "pass"], [self.with_dependency(switch, self.FLAG, mock="a", output="«a¦b»")
+                                            for switch in ("skip_outputs = feature.off.value", "skip_outputs = true")])
+
+    def with_dependency(self, switch, more="", mock="«a¦b»", output="a"):
+        dependency = block('dependency "d"', 'config_path = "../d"', f'mock_outputs = {{ name = "{mock}" }}', switch)
+        return self.verdict({UNIT: unit("db", more, dependency, "inputs = { name = dependency.d.outputs.name }"),
                              MODULE: block('variable "name"') + block("aws_s3_bucket.a", "bucket = var.name"),
-                             "live/d/terragrunt.hcl": INCLUDE, "live/d/main.tf": block('output "name"', 'value = "a"')})
+                             "live/d/terragrunt.hcl": INCLUDE, "live/d/main.tf": block('output "name"', f'value = "{output}"')})
 
     def test_enabled_and_skip_outputs_select_the_mock_outputs(self):
         self.agree("""
