@@ -149,19 +149,12 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
             for script in ("terraform -chdir=app apply -var-file={}", "terraform -chdir=$STACK apply -var-file={}")])
 
     def test_a_job_may_stop_naming_a_file_that_terraform_now_loads_by_itself(self):
-        for script in ("terraform apply -var-file=env/prod/terraform.tfvars« -var-file=common.tfvars¦»",
-                       "terraform apply« -var-file=common.tfvars¦»"):
-            self.assertFalse(self.is_reported("", "common.auto.tfvars", "size = 1", script), script)
+        for kept, text in ((" -var-file=env/prod/terraform.tfvars", 'stage = "prod"'), ("", "")):
+            script = f"terraform apply{kept}« -var-file=common.tfvars¦»"
+            more = {"app/uat.tfvars": "", "app/env/prod/terraform.tfvars": text}
+            self.assertFalse(self.is_reported("", "common.auto.tfvars", "size = 1", script, more), script)
 
-    def test_but_not_if_it_is_in_another_stack_has_other_values_or_now_loses_to_a_file_that_stays(self):
-        dropped = "« -var-file=common.tfvars¦»"
-        other = {"db/main.tf": AnExchangedValue.STACK, "db/terraform.tfvars": "«¦size = 1»"}
-        self.assertTrue(self.is_reported(f"env/prod/terraform.tfvars{dropped}", more=other))
-        self.assertTrue(self.is_reported(f"env/prod/terraform.tfvars{dropped}", "common.auto.tfvars", "size = 3"))
-        for kept in ("uat.tfvars", "$STAGE.tfvars"):
-            self.assertTrue(self.is_reported(kept + dropped, "common.auto.tfvars", "size = 1"), kept)
-
-    def test_nor_one_whose_variables_no_new_file_sets(self):
+    def test_but_not_one_whose_variables_no_new_file_sets(self):
         for added in ((), ("other.auto.tfvars", 'stage = "a"'), ("sizes.tfvars", "size = 1")):
             self.assertTrue(self.is_reported("uat.tfvars« -var-file=common.tfvars¦»", *added), added)
             self.assertTrue(self.is_reported("", *added, script="terraform apply« -var-file=common.tfvars¦»"), added)
@@ -186,43 +179,72 @@ class ATfvarsFileThatTerraformNowLoadsMustGiveEachJobWhatItHad(Edited):
              + block("aws_s3_bucket.a", 'bucket = "${var.stage}-${var.team}"'))
     FILES = {"app/main.tf": STACK, "app/dev.tfvars": 'stage = "dev"', "app/prod.tfvars": 'stage = "prod"',
              "app/common.tfvars": '«team = "shop"¦»', "app/common.auto.tfvars": '«¦team = "shop"»'}
-    OTHER_STACK = {"db/main.tf": STACK, "db/prod.tfvars": 'stage = "prod"'}
+    OTHER_STACK = {"db/main.tf": STACK, "db/live.tfvars": 'stage = "prod"'}
     DROPPED = "« -var-file=common.tfvars¦»"
     DEV, PROD = f"apply -var-file=dev.tfvars{DROPPED}", f"apply -var-file=prod.tfvars{DROPPED}"
 
-    def is_reported(self, *commands, more=()):
-        script = "".join(f"terraform {each}\n" for each in commands)
+    def is_reported(self, command="", more=(), old="", new=""):
+        """Return whether a script with both jobs and a command is a risk, with one text replaced in it."""
+        script = "".join(f"terraform {each}\n" for each in (self.DEV, self.PROD, command)).replace(old, new)
         return "deploy.sh" in self.left_out({**self.FILES, "deploy.sh": script, **dict(more)})
 
     def test_backend_settings_other_variables_and_a_saved_plan_raise_no_doubt(self):
         for command in ("init -backend-config=$STATE", f"{self.PROD} -var image=$TAG", "apply tfplan"):
-            self.assertFalse(self.is_reported(self.DEV, self.PROD, command), command)
+            self.assertFalse(self.is_reported(command, {"app/backend.tfvars": 'key = "a"'}), command)
 
     def test_nor_does_a_job_of_another_stack(self):
-        self.assertFalse(self.is_reported(self.DEV, "-chdir=db apply -var-file=prod.tfvars", more=self.OTHER_STACK))
+        command = "-chdir=db apply -var-file=live.tfvars"
+        self.assertFalse(self.is_reported(command, {**self.OTHER_STACK, "new.sh": f"«¦terraform {command}»"}))
 
     def test_jobs_that_also_swap_their_other_files_are_a_risk(self):
-        self.assertTrue(self.is_reported(self.DEV.replace("dev", "«dev¦prod»"), self.PROD.replace("prod", "«prod¦dev»")))
+        script = "".join(f"terraform {self.DEV}\n".replace("dev", each) for each in ("«dev¦prod»", "«prod¦dev»"))
+        self.assertTrue(self.is_reported(more={"deploy.sh": script}))
+
+    def test_so_are_jobs_that_swap_their_names(self):
+        jobs = "".join(f"  {name}:\n    steps:\n      - run: terraform {run}\n"
+                       for name, run in (("«dev¦prod»", self.DEV), ("«prod¦dev»", self.PROD)))
+        self.assertIn("a.yml", self.left_out({**self.FILES, ".github/workflows/a.yml": "jobs:\n" + jobs}))
 
     def test_so_is_a_job_that_never_passed_the_file_and_gets_it_now(self):
         for command in ("apply -var-file=prod.tfvars", "apply -var-file=$FILE", "apply -var stage=qa",
-                        "init -backend-config=a; terraform apply -var-file=prod.tfvars"):
-            self.assertTrue(self.is_reported(self.DEV, command), command)
-            self.assertTrue(self.is_reported(self.DEV, more={"other.sh": f"terraform {command}"}), command)
+                        "init -backend-config=a; terraform apply -var-file=prod.tfvars",
+                        "init -backend-config=a; cp prod.tfvars terraform.tfvars", "init\ncp prod.tfvars terraform.tfvars"):
+            self.assertTrue(self.is_reported(command), command)
+            self.assertTrue(self.is_reported(more={"other.sh": f"terraform {command}"}), command)
+
+    def test_so_is_an_environment_that_no_job_applies_or_a_folder_that_may_hold_one(self):
+        self.assertTrue(self.is_reported(more={"app/qa.tfvars": 'stage = "qa"'}))
+        self.assertTrue(self.is_reported(self.DEV.replace("dev", "../envs/qa"), {"envs/qa.tfvars": 'stage = "qa"'}))
+
+    def test_so_is_a_job_with_a_file_that_we_cannot_find(self):
+        self.assertTrue(self.is_reported(self.DEV.replace("dev", "$STAGE")))
+
+    def test_so_is_a_job_that_still_passes_the_deleted_file(self):
+        self.assertTrue(self.is_reported("plan -var-file=dev.tfvars -var-file=common.tfvars"))
 
     def test_so_is_an_option_that_used_to_lose_to_the_file(self):
         for option in ("-var team=ops", '-var "$NAME=ops"'):
-            self.assertTrue(self.is_reported(self.DEV, self.PROD.replace("apply", f"apply {option}")), option)
+            self.assertTrue(self.is_reported(old="apply", new=f"apply {option}"), option)
 
-    def test_so_is_another_file_that_terraform_loads_with_the_same_variable(self):
-        self.assertTrue(self.is_reported(self.DEV, self.PROD, more={"app/z.auto.tfvars": 'team = "ops"'}))
+    def test_so_is_another_file_that_terraform_loads_with_the_same_variable_or_a_copy_that_is_not_new(self):
+        for more in ({"app/z.auto.tfvars": 'team = "ops"'}, {"app/common.auto.tfvars": 'team = "shop"'}):
+            self.assertTrue(self.is_reported(more=more), more)
+
+    def test_so_is_a_copy_that_is_in_another_stack_has_other_values_or_loses_to_a_file_that_stays(self):
+        for more in ({**self.OTHER_STACK, "app/common.auto.tfvars": "", "db/terraform.tfvars": '«¦team = "shop"»'},
+                     {"app/common.auto.tfvars": '«¦team = "ops"»'}, {"app/dev.tfvars": 'stage = "dev"\nteam = "ops"'}):
+            self.assertTrue(self.is_reported(more=more), more)
+
+    def test_so_is_a_second_dropped_file_without_a_copy(self):
+        self.assertTrue(self.is_reported(more={"app/more.tfvars": '«stage = "b"¦»'}, old="¦", new=" -var-file=more.tfvars¦"))
 
     def test_so_is_a_path_by_which_another_stack_may_have_borrowed_the_file(self):
-        command = self.PROD.replace("common", "../app/common")
-        self.assertEqual([False, True], [self.is_reported(command, more=more) for more in ({}, self.OTHER_STACK)])
+        self.assertEqual([False, True, False], [
+            self.is_reported(more=more, old="common", new=f"{folder}/common")
+            for folder, more in (("../app", {}), ("../app", self.OTHER_STACK), (".", self.OTHER_STACK))])
 
     def test_so_is_a_path_that_also_means_a_file_which_stays(self):
-        self.assertTrue(self.is_reported(self.PROD, more={**self.OTHER_STACK, "db/common.tfvars": 'team = "ops"'}))
+        self.assertTrue(self.is_reported(more={**self.OTHER_STACK, "db/common.tfvars": 'team = "ops"'}))
 
 
 class TheWorkOnAScript(Committed):
