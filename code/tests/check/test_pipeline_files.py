@@ -6,6 +6,7 @@ from unittest import mock
 
 from native import ROOT_MODULE, Committed, Edited, block
 from support import main
+from tables import Checked
 
 STACK = ROOT_MODULE + block('variable "stage"', 'default = "dev"') + block("aws_db_instance.a", "storage_encrypted = false")
 SETS_STAGE = "export TF_VAR_stage=prod\n"
@@ -148,13 +149,7 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
             self.is_reported("«env/dev/terraform¦dev».tfvars", "dev.tfvars", script=script, more=other)
             for script in ("terraform -chdir=app apply -var-file={}", "terraform -chdir=$STACK apply -var-file={}")])
 
-    def test_a_job_may_stop_naming_a_file_that_terraform_now_loads_by_itself(self):
-        for kept, text in ((" -var-file=env/prod/terraform.tfvars", 'stage = "prod"'), ("", "")):
-            script = f"terraform apply{kept}« -var-file=common.tfvars¦»"
-            more = {"app/uat.tfvars": "", "app/env/prod/terraform.tfvars": text}
-            self.assertFalse(self.is_reported("", "common.auto.tfvars", "size = 1", script, more), script)
-
-    def test_but_not_one_whose_variables_no_new_file_sets(self):
+    def test_a_job_may_not_drop_a_file_whose_variables_no_new_file_sets(self):
         for added in ((), ("other.auto.tfvars", 'stage = "a"'), ("sizes.tfvars", "size = 1")):
             self.assertTrue(self.is_reported("uat.tfvars« -var-file=common.tfvars¦»", *added), added)
             self.assertTrue(self.is_reported("", *added, script="terraform apply« -var-file=common.tfvars¦»"), added)
@@ -174,77 +169,66 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
         self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
 
 
-class ATfvarsFileThatTerraformNowLoadsMustGiveEachJobWhatItHad(Edited):
+class ATfvarsFileThatTerraformNowLoadsMayGiveAnyRunOtherValues(Checked):
+    """A run may never have passed it, or may pass something that used to lose to it."""
+
     STACK = (ROOT_MODULE + block('variable "stage"') + block('variable "team"', 'default = "none"')
-             + block("aws_s3_bucket.a", 'bucket = "${var.stage}-${var.team}"'))
+             + block("aws_s3_bucket.a", "bucket = var.stage", "tags = { team = var.team }"))
     FILES = {"app/main.tf": STACK, "app/dev.tfvars": 'stage = "dev"', "app/prod.tfvars": 'stage = "prod"',
              "app/common.tfvars": '«team = "shop"¦»', "app/common.auto.tfvars": '«¦team = "shop"»'}
     OTHER_STACK = {"db/main.tf": STACK, "db/live.tfvars": 'stage = "prod"'}
     DROPPED = "« -var-file=common.tfvars¦»"
-    DEV, PROD = f"apply -var-file=dev.tfvars{DROPPED}", f"apply -var-file=prod.tfvars{DROPPED}"
+    DEV, PROD = f"terraform apply -var-file=dev.tfvars{DROPPED}\n", f"terraform apply -var-file=prod.tfvars{DROPPED}\n"
+    BOTH = DEV + PROD
 
-    def is_reported(self, command="", more=(), old="", new=""):
-        """Return whether a script with both jobs and a command is a risk, with one text replaced in it."""
-        script = "".join(f"terraform {each}\n" for each in (self.DEV, self.PROD, command)).replace(old, new)
-        return "deploy.sh" in self.left_out({**self.FILES, "deploy.sh": script, **dict(more)})
+    def verdict(self, script=BOTH, more=()):
+        return self.answer({**self.FILES, "deploy.sh": script, **dict(more)})["verdict"]
 
-    def test_backend_settings_other_variables_and_a_saved_plan_raise_no_doubt(self):
-        for command in ("init -backend-config=$STATE", f"{self.PROD} -var image=$TAG", "apply tfplan"):
-            self.assertFalse(self.is_reported(command, {"app/backend.tfvars": 'key = "a"'}), command)
+    def test_that_passes_if_its_variables_put_nothing_at_risk(self):
+        for script in (self.BOTH, self.DEV.replace("dev", "$STAGE"), f"terraform apply{self.DROPPED}",
+                       f"terraform init -backend-config=$STATE\n{self.BOTH}"):
+            self.assertEqual("pass", self.verdict(script), script)
 
-    def test_nor_does_a_job_of_another_stack(self):
-        command = "-chdir=db apply -var-file=live.tfvars"
-        self.assertFalse(self.is_reported(command, {**self.OTHER_STACK, "new.sh": f"«¦terraform {command}»"}))
+    def test_also_beside_a_new_job_of_another_stack(self):
+        job = "«¦terraform -chdir=db apply -var-file=live.tfvars»"
+        self.assertEqual("pass", self.verdict(more={**self.OTHER_STACK, "new.sh": job}))
+
+    def test_it_is_a_risk_if_one_of_them_names_a_bucket(self):
+        named = {"app/main.tf": self.STACK.replace("= var.stage", '= "${var.stage}-${var.team}"')}
+        for script in (self.BOTH, self.DEV, f"{self.DEV}terraform apply -var-file=prod.tfvars",
+                       self.BOTH.replace("apply", "apply -var team=ops")):
+            self.assertEqual("risk", self.verdict(script, named), script)
+        told = " ".join(self.compared({**self.FILES, **named, "deploy.sh": self.BOTH}).out.split())
+        self.assertRegex(told, "deploy.sh may change var.team.* aws_s3_bucket.a")
 
     def test_jobs_that_also_swap_their_other_files_are_a_risk(self):
-        script = "".join(f"terraform {self.DEV}\n".replace("dev", each) for each in ("«dev¦prod»", "«prod¦dev»"))
-        self.assertTrue(self.is_reported(more={"deploy.sh": script}))
+        self.assertEqual("risk", self.verdict(self.DEV.replace("dev", "«dev¦prod»") + self.PROD.replace("prod", "«prod¦dev»")))
 
     def test_so_are_jobs_that_swap_their_names(self):
-        jobs = "".join(f"  {name}:\n    steps:\n      - run: terraform {run}\n"
+        jobs = "".join(f"  {name}:\n    steps:\n      - run: {run}"
                        for name, run in (("«dev¦prod»", self.DEV), ("«prod¦dev»", self.PROD)))
-        self.assertIn("a.yml", self.left_out({**self.FILES, ".github/workflows/a.yml": "jobs:\n" + jobs}))
-
-    def test_so_is_a_job_that_never_passed_the_file_and_gets_it_now(self):
-        for command in ("apply -var-file=prod.tfvars", "apply -var-file=$FILE", "apply -var stage=qa",
-                        "init -backend-config=a; terraform apply -var-file=prod.tfvars",
-                        "init -backend-config=a; cp prod.tfvars terraform.tfvars", "init\ncp prod.tfvars terraform.tfvars"):
-            self.assertTrue(self.is_reported(command), command)
-            self.assertTrue(self.is_reported(more={"other.sh": f"terraform {command}"}), command)
-
-    def test_so_is_an_environment_that_no_job_applies_or_a_folder_that_may_hold_one(self):
-        self.assertTrue(self.is_reported(more={"app/qa.tfvars": 'stage = "qa"'}))
-        self.assertTrue(self.is_reported(self.DEV.replace("dev", "../envs/qa"), {"envs/qa.tfvars": 'stage = "qa"'}))
-
-    def test_so_is_a_job_with_a_file_that_we_cannot_find(self):
-        self.assertTrue(self.is_reported(self.DEV.replace("dev", "$STAGE")))
+        self.assertEqual("risk", self.verdict("", {".github/workflows/a.yml": "jobs:\n" + jobs}))
 
     def test_so_is_a_job_that_still_passes_the_deleted_file(self):
-        self.assertTrue(self.is_reported("plan -var-file=dev.tfvars -var-file=common.tfvars"))
+        self.assertEqual("risk", self.verdict(more={"plan.sh": "terraform plan -var-file=common.tfvars"}))
 
-    def test_so_is_an_option_that_used_to_lose_to_the_file(self):
-        for option in ("-var team=ops", '-var "$NAME=ops"'):
-            self.assertTrue(self.is_reported(old="apply", new=f"apply {option}"), option)
-
-    def test_so_is_another_file_that_terraform_loads_with_the_same_variable_or_a_copy_that_is_not_new(self):
-        for more in ({"app/z.auto.tfvars": 'team = "ops"'}, {"app/common.auto.tfvars": 'team = "shop"'}):
-            self.assertTrue(self.is_reported(more=more), more)
-
-    def test_so_is_a_copy_that_is_in_another_stack_has_other_values_or_loses_to_a_file_that_stays(self):
+    def test_so_is_a_copy_that_is_in_another_stack_has_other_values_or_is_not_new(self):
         for more in ({**self.OTHER_STACK, "app/common.auto.tfvars": "", "db/terraform.tfvars": '«¦team = "shop"»'},
-                     {"app/common.auto.tfvars": '«¦team = "ops"»'}, {"app/dev.tfvars": 'stage = "dev"\nteam = "ops"'}):
-            self.assertTrue(self.is_reported(more=more), more)
+                     {"app/common.auto.tfvars": '«¦team = "ops"»'}, {"app/common.auto.tfvars": 'team = "shop"'}):
+            self.assertEqual("risk", self.verdict(more=more), more)
 
-    def test_so_is_a_second_dropped_file_without_a_copy(self):
-        self.assertTrue(self.is_reported(more={"app/more.tfvars": '«stage = "b"¦»'}, old="¦", new=" -var-file=more.tfvars¦"))
+    def test_so_is_a_second_dropped_file_that_has_no_copy_or_that_we_cannot_find(self):
+        for more in ({"app/more.tfvars": '«team = "b"¦»'}, {}):
+            self.assertEqual("risk", self.verdict(self.BOTH.replace("¦", " -var-file=more.tfvars¦"), more), more)
 
     def test_so_is_a_path_by_which_another_stack_may_have_borrowed_the_file(self):
-        self.assertEqual([False, True, False], [
-            self.is_reported(more=more, old="common", new=f"{folder}/common")
+        self.assertEqual(["pass", "risk", "pass"], [
+            self.verdict(self.BOTH.replace("common", f"{folder}/common"), more)
             for folder, more in (("../app", {}), ("../app", self.OTHER_STACK), (".", self.OTHER_STACK))])
 
-    def test_so_is_a_path_that_also_means_a_file_which_stays(self):
-        self.assertTrue(self.is_reported(more={**self.OTHER_STACK, "db/common.tfvars": 'team = "ops"'}))
+    def test_so_is_a_path_that_means_a_file_which_stays(self):
+        for more in ({**self.OTHER_STACK, "db/common.tfvars": 'team = "ops"'}, {"app/common.tfvars": 'team = "shop"'}):
+            self.assertEqual("risk", self.verdict(more=more), more)
 
 
 class TheWorkOnAScript(Committed):
