@@ -186,7 +186,8 @@ class ATfvarsFileThatTerraformNowLoadsMayGiveAnyRunOtherValues(Checked):
 
     def test_that_passes_if_its_variables_put_nothing_at_risk(self):
         for script in (self.BOTH, self.DEV.replace("dev", "$STAGE"), f"terraform apply{self.DROPPED}",
-                       f"terraform init -backend-config=$STATE\n{self.BOTH}"):
+                       f"terraform init -backend-config=$STATE\n{self.BOTH}",
+                       'terraform apply« \\\n  --var-file "common.tfvars"¦» \\\n  -var-file dev.tfvars'):
             self.assertEqual("pass", self.verdict(script), script)
 
     def test_also_beside_a_new_job_of_another_stack(self):
@@ -208,6 +209,18 @@ class ATfvarsFileThatTerraformNowLoadsMayGiveAnyRunOtherValues(Checked):
         jobs = "".join(f"  {name}:\n    steps:\n      - run: {run}"
                        for name, run in (("«dev¦prod»", self.DEV), ("«prod¦dev»", self.PROD)))
         self.assertEqual("risk", self.verdict("", {".github/workflows/a.yml": "jobs:\n" + jobs}))
+
+    def test_so_is_any_other_edit_of_the_jobs(self):
+        self.assertEqual("risk", self.verdict(
+            f"terraform apply«¦ -var stage=b» -var-file=dev.tfvars{self.DROPPED}« -var stage=b¦»"))
+
+    def test_so_is_an_edit_of_the_code_but_not_one_of_a_document(self):
+        inlined = {"app/main.tf": self.STACK.replace("= var.stage", '= «var.team¦"shop"»')}
+        self.assertEqual(["risk", "pass"], [self.verdict(more=more) for more in (inlined, {"README.md": "«a¦b»"})])
+
+    def test_so_is_a_backend_that_reads_a_variable(self):
+        backend = block("terraform", 'backend "local" { path = var.team }')
+        self.assertEqual("risk", self.verdict(more={"app/main.tf": self.STACK.replace(ROOT_MODULE, backend)}))
 
     def test_so_is_a_job_that_still_passes_the_deleted_file(self):
         self.assertEqual("risk", self.verdict(more={"plan.sh": "terraform plan -var-file=common.tfvars"}))
