@@ -214,6 +214,16 @@ class ATfvarsFileThatTerraformNowLoadsMayGiveAnyRunOtherValues(Checked):
         self.assertEqual("risk", self.verdict(
             f"terraform apply«¦ -var stage=b» -var-file=dev.tfvars{self.DROPPED}« -var stage=b¦»"))
 
+    def test_so_is_a_command_that_now_ends_before_its_last_option(self):
+        for edit in ("« -var-file=common.tfvars \\¦»", " \\\n«  -var-file=common.tfvars \\¦»"):
+            self.assertEqual("risk", self.verdict(f"terraform apply -var-file=dev.tfvars{edit}\n  -var stage=b"), edit)
+
+    def test_also_at_an_empty_line_of_folded_yaml(self):
+        job = "deploy:\n  script: >\n    terraform apply -var-file=dev.tfvars\n«    -var-file=common.tfvars\n¦{}»    -var stage=b"
+        for end in ("\n", "\r\n"):
+            self.assertEqual(["pass", "risk"], [self.verdict("", {".gitlab-ci.yml": job.format(left).replace("\n", end)})
+                                                for left in ("", "\n")])
+
     def test_so_is_an_edit_of_the_code_but_not_one_of_a_document(self):
         inlined = {"app/main.tf": self.STACK.replace("= var.stage", '= «var.team¦"shop"»')}
         self.assertEqual(["risk", "pass"], [self.verdict(more=more) for more in (inlined, {"README.md": "«a¦b»"})])
