@@ -1,0 +1,76 @@
+"""The same change gets the same verdict in every clone, and a git that fails has not said "no"."""
+from __future__ import annotations
+
+import contextlib
+import os
+import subprocess
+from unittest import mock
+
+from native import ROOT_MODULE, Committed, block
+from support import main, run
+
+STACK = ROOT_MODULE + block('variable "name"', 'default = "logs"') + block("aws_s3_bucket.a", "bucket = var.name")
+INLINED = STACK.replace("var.name", '"logs"')  # a loss only if something sets the variable
+SETS_NAME = "export TF_VAR_name=audit\n"
+
+
+@contextlib.contextmanager
+def failing_git(command):
+    """Let one command of git end as it does for a fatal error."""
+    start = main.started_git
+
+    def started(directory, index, *words):
+        return start(directory, index, *(("rev-parse", "--verify", "no such thing") if command in words else words))
+    with mock.patch.object(main, "started_git", started):
+        yield
+
+
+class TheSearchForScriptsOnlySavesTime(Committed):
+
+    def verdict(self):
+        return self.reviewed({"main.tf": INLINED})[1]["verdict"]
+
+    def test_no_setting_hides_a_script(self):
+        for setting in ("color.ui always", "color.grep always", "submodule.recurse true", "grep.patternType mistyped"):
+            self.setUp()
+            self.commit({"main.tf": STACK, "bin/deploy": SETS_NAME})
+            self.git(f"config {setting}")
+            self.assertEqual("risk", self.verdict(), setting)
+
+    def test_nor_does_a_pattern_that_would_ignore_it_or_an_attribute(self):
+        for texts in ({".gitignore": "bin/\n"}, {".gitattributes": "deploy -diff\n"}, {".gitattributes": "* binary\n"}):
+            self.setUp()
+            self.commit({"main.tf": STACK, "bin/deploy": SETS_NAME})
+            self.commit(texts)
+            self.assertEqual("risk", self.verdict(), texts)
+
+    def test_nor_does_a_mark_in_the_index(self):
+        for mark in ("--skip-worktree", "--assume-unchanged"):
+            self.setUp()
+            self.commit({"main.tf": STACK, "bin/deploy": SETS_NAME})
+            self.git(f"update-index {mark} bin/deploy")
+            self.assertEqual("risk", self.verdict(), mark)
+
+    def test_nor_does_a_link_or_an_encoding_that_git_calls_binary(self):
+        os.symlink("steps.txt", self.path("deploy"))
+        self.commit({"main.tf": STACK, "steps.txt": SETS_NAME})
+        self.assertEqual("risk", self.verdict())
+        self.setUp()
+        self.commit({"main.tf": STACK, "deploy.cmd": "set TF_VAR_name=audit\r\n".encode("utf-16")})
+        self.assertEqual("risk", self.verdict())
+
+    def test_if_it_fails_the_files_are_read_also_those_that_are_yet_to_be_added(self):
+        self.commit({"main.tf": STACK, ".gitignore": "mine/\n", "mine/deploy": SETS_NAME, "bin/lint": "tflint\n"})
+        with failing_git("grep"):
+            self.assertEqual("pass", self.verdict())
+            self.files({"bin/deploy": SETS_NAME})
+            self.assertEqual("risk", self.reviewed({"main.tf": STACK.replace("var.name", "lower(var.name)")})[1]["verdict"])
+
+    def test_it_spares_the_reading_of_other_files_whatever_the_settings(self):
+        self.commit({"main.tf": STACK, "src/app.py": "print()\n"})
+        self.files({"src/new.py": "print()\n", ".git/info/exclude": "built.py\n", "src/built.py": SETS_NAME})
+        self.git("config color.ui always")
+        self.git("config submodule.recurse true")
+        with mock.patch.object(main, "script_text", wraps=main.script_text) as read:
+            self.assertEqual("pass", self.verdict())
+        self.assertEqual([], [each.args[1] for each in read.call_args_list if each.args[1].endswith(".py")])
