@@ -74,3 +74,19 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         with mock.patch.object(main, "script_text", wraps=main.script_text) as read:
             self.assertEqual("pass", self.verdict())
         self.assertEqual([], [each.args[1] for each in read.call_args_list if each.args[1].endswith(".py")])
+
+
+class AHookDoesNotChangeWhatGitIsAsked(Committed):
+
+    def test_by_how_its_caller_writes_paths(self):
+        self.commit({"main.tf": STACK, "terraform.tfvars": 'name = "a"', ".gitignore": "my.auto.tfvars"})
+        self.commit({"terraform.tfvars": 'name = "b"', "my.auto.tfvars": 'name = "a"'})
+        for kind in ("LITERAL", "GLOB", "NOGLOB", "ICASE"):
+            with mock.patch.dict(os.environ, {f"GIT_{kind}_PATHSPECS": "1"}):
+                self.assertEqual(2, self.run_main("review", "-since=HEAD^", "-committed").status, kind)
+
+    def test_nor_by_holding_back_the_output_or_by_naming_another_file_of_settings(self):
+        self.commit({"main.tf": STACK})
+        with mock.patch.dict(os.environ, GIT_FLUSH="0", GIT_CONFIG=os.devnull, GIT_SSH_COMMAND="ssh -4"):
+            names = main.git(self.directory, "-c", "alias.env=!env", "env")
+        self.assertEqual([False, False, True], [f"\nGIT_{name}=" in f"\n{names}" for name in ("FLUSH", "CONFIG", "SSH_COMMAND")])
