@@ -90,3 +90,32 @@ class AHookDoesNotChangeWhatGitIsAsked(Committed):
         with mock.patch.dict(os.environ, GIT_FLUSH="0", GIT_CONFIG=os.devnull, GIT_SSH_COMMAND="ssh -4"):
             names = main.git(self.directory, "-c", "alias.env=!env", "env")
         self.assertEqual([False, False, True], [f"\nGIT_{name}=" in f"\n{names}" for name in ("FLUSH", "CONFIG", "SSH_COMMAND")])
+
+
+class AUnitWhoseIncludedFileIsMissing(Committed):
+    """Nobody can apply it, unless a job may write that file."""
+
+    UNIT = block('include "site"', 'path = "../conf/site.hcl"') + block("terraform", 'source = "../module"')
+
+    def verdict(self, texts):
+        self.commit({"module/main.tf": STACK, "live/terragrunt.hcl": self.UNIT, **texts})
+        return self.reviewed({"module/main.tf": INLINED})[1]["verdict"]
+
+    def test_is_never_applied_if_git_says_that_it_does_not_ignore_the_file(self):
+        self.assertEqual("pass", self.verdict({"conf/README": "-"}))
+
+    def test_may_be_applied_if_git_fails_to_say(self):
+        with failing_git("check-ignore"):
+            self.assertEqual("risk", self.verdict({"conf/README": "-"}))
+
+    def test_or_if_the_file_is_in_a_submodule(self):
+        self.files({"conf/README": "-"})
+        for words in ("init -q --template=", "add -A", "commit -qm first"):
+            self.git(f"-C conf {words}")
+        self.assertEqual("risk", self.verdict({}))
+
+    def test_behind_a_link_the_place_that_it_leads_to_decides(self):
+        for ignored, verdict in (("shared/site.hcl", "risk"), ("other.hcl", "pass")):
+            self.setUp()
+            os.symlink("shared", self.path("conf"))
+            self.assertEqual(verdict, self.verdict({"shared/README": "-", ".gitignore": ignored}), ignored)
