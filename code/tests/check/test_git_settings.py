@@ -119,3 +119,29 @@ class AUnitWhoseIncludedFileIsMissing(Committed):
             self.setUp()
             os.symlink("shared", self.path("conf"))
             self.assertEqual(verdict, self.verdict({"shared/README": "-", ".gitignore": ignored}), ignored)
+
+
+class AnInvalidDirectoryWithoutASignOfUse(Committed):
+    INVALID = {"draft/main.tf": block("aws_s3_bucket.a", "bucket = var.undeclared")}
+
+    def setUp(self):
+        super().setUp()
+        self.commit({"app/main.tf": STACK, "db/main.tf": STACK})
+
+    def test_is_validated_while_it_is_new_also_if_git_status_would_not_show_it(self):
+        self.files(self.INVALID)
+        self.git("config status.showUntrackedFiles no")
+        self.assertIn("undeclared", self.refused("validate"))
+
+    def test_is_skipped_only_if_git_says_that_it_has_no_edits(self):
+        self.commit(self.INVALID)
+        self.done("validate")
+        with failing_git("status"):
+            self.assertIn("undeclared", self.refused("validate"))
+
+    def test_also_if_it_calls_a_module_outside_of_the_repository(self):
+        self.files({"outside/main.tf": "", "inner/app/main.tf": STACK, "inner/db/main.tf": STACK,
+                    "inner/draft/main.tf": self.INVALID["draft/main.tf"] + block('module "m"', 'source = "../../outside"')})
+        for words in ("init -q --template=", "add -A", "commit -qm first"):
+            self.git(f"-C inner {words}")
+        self.assertEqual(0, run(self.path("inner"), "validate").status)
