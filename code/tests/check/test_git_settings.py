@@ -76,6 +76,23 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         self.assertEqual([], [each.args[1] for each in read.call_args_list if each.args[1].endswith(".py")])
 
 
+class AScriptWhoseOldVersionGitCannotGive(Committed):
+
+    def verdict(self, name, old, new):
+        self.setUp()
+        self.commit({"main.tf": STACK, name: old, "plan.sh": "terraform plan -var name=blue\n",
+                     ".gitattributes": f"{name} filter=vault\n"})
+        for setting in ("clean cat", "smudge false", "required true"):
+            self.git(f"config filter.vault.{setting}")
+        return self.reviewed({name: new})[1]["verdict"]
+
+    def test_may_have_passed_another_value(self):
+        apply = "terraform apply -var name={}\n".format
+        for name in ("deploy.sh", "bin/deploy"):
+            for new in (apply("green"), apply("blue"), "terraform apply\n"):
+                self.assertEqual("risk", self.verdict(name, apply("red"), new), (name, new))
+
+
 class AHookDoesNotChangeWhatGitIsAsked(Committed):
 
     def test_by_how_its_caller_writes_paths(self):
