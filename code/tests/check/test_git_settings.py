@@ -162,3 +162,23 @@ class AnInvalidDirectoryWithoutASignOfUse(Committed):
         for words in ("init -q --template=", "add -A", "commit -qm first"):
             self.git(f"-C inner {words}")
         self.assertEqual(0, run(self.path("inner"), "validate").status)
+
+
+class TheSettingsOfGitDiff(Committed):
+
+    def test_hide_no_conflict_outside_of_the_working_directory(self):
+        self.commit({"app/main.tf": STACK, "notes": "a\n"})
+        self.git("branch other")
+        self.commit({"notes": "b\n"})
+        self.git("checkout -q other")
+        self.commit({"notes": "c\n"})
+        with self.assertRaises(subprocess.CalledProcessError):
+            self.git("merge -")
+        self.git("config diff.relative true")
+        self.assertIn("The merge has conflicts", run(self.path("app"), "review", "-since=HEAD", "-committed").err)
+
+    def test_make_no_edit_of_a_file_that_is_only_touched(self):
+        self.commit({"main.tf": STACK})
+        self.git("config diff.autoRefreshIndex false")
+        os.utime(self.path("main.tf"), (1, 1))
+        self.assertNotIn("main.tf", "".join(self.run_main("review", "-since=HEAD", "-committed")[1:]))
