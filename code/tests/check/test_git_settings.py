@@ -137,6 +137,11 @@ class AUnitWhoseIncludedFileIsMissing(Committed):
             os.symlink("shared", self.path("conf"))
             self.assertEqual(verdict, self.verdict({"shared/README": "-", ".gitignore": ignored}), ignored)
 
+    def test_a_link_to_nothing_may_be_replaced_if_git_ignores_the_link_itself(self):
+        self.files({"conf/README": "-"})
+        os.symlink("nothing.hcl", self.path("conf/site.hcl"))
+        self.assertEqual("risk", self.verdict({".gitignore": "site.hcl"}))
+
 
 class AnInvalidDirectoryWithoutASignOfUse(Committed):
     INVALID = {"draft/main.tf": block("aws_s3_bucket.a", "bucket = var.undeclared")}
@@ -182,3 +187,12 @@ class TheSettingsOfGitDiff(Committed):
         self.git("config diff.autoRefreshIndex false")
         os.utime(self.path("main.tf"), (1, 1))
         self.assertNotIn("main.tf", "".join(self.run_main("review", "-since=HEAD", "-committed")[1:]))
+
+
+class ASettingThatGitFailsToGive(Committed):
+
+    def test_is_an_error_if_it_tells_whether_a_link_is_checked_out_as_a_file(self):
+        os.symlink("main.tf", self.path("link"))
+        self.commit({"main.tf": STACK})
+        with failing_git("core.symlinks"):
+            self.assertIn("Error: git", self.refused("review", "-since=HEAD"))
