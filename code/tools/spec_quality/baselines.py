@@ -17,6 +17,7 @@ The head says what the check must answer. `verdict` and `at risk` always count. 
 `change`, `unchecked`, `edit` and `finding` count if the head has one, and "none" stands for an empty list.
 `options` are added to `review -since=HEAD`. In the files, «OLD¦NEW» marks an edit, a file without
 text is not there, and "-> TARGET" is a link. Either side of an edit may be empty, or span lines.
+A folder that .gitmodules names is a submodule.
 
 Below the files stands what each stage has produced, and in the folder `reports` the pull request comment too.
 --accept rewrites that part, and never the head.
@@ -129,6 +130,10 @@ def repository_of(case: Case) -> Iterator[None]:
         make_repository(top)
         os.chdir(top)
         write_revision(case.files, r"\1")
+        for folder in re.findall(r"path = (\S+)", case.files.get(".gitmodules", "")):
+            make_repository(top / folder)
+            git(f"-C {folder} add -A")
+            git(f"-C {folder} commit -q -m old")
         git("add -A")
         git("commit -q --allow-empty -m old")
         write_revision(case.files, r"\2")
