@@ -30,8 +30,12 @@ from pathlib import Path
 TOOL, MINIGRAPH, *DIRECTORIES = sys.argv[1:]
 BUILD = tempfile.TemporaryDirectory()  # Compiling takes longer than any graph, so it is done once.
 COMPILED = py_compile.compile(MINIGRAPH, f"{BUILD.name}/main.pyc", doraise=True)
-sys.path.insert(0, BUILD.name)
+sys.path[:0] = BUILD.name, str(Path(MINIGRAPH).parent / "tests")
 import main
+
+if not DIRECTORIES:  # Your own stacks may need your variables and credentials.
+    import plain_shell
+    plain_shell.hide_settings()
 
 NAME = r'"((?:[^"\\]|\\.)*)"'
 NO_INIT = re.compile(r"\b(tofu|terraform) (init|get)\b")

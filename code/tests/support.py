@@ -18,6 +18,10 @@ from pathlib import Path
 from typing import Any, Callable, Iterator, NamedTuple
 from unittest import mock
 
+import plain_shell
+
+plain_shell.hide_settings()
+
 CODE = Path(__file__).resolve().parent.parent
 FIXTURES = CODE / "tests" / "fixtures"
 RECORDED = CODE / "tests" / "recorded"
@@ -152,7 +156,7 @@ def data(**resources: Any) -> dict[str, Any]:
 
 
 class InStack(unittest.TestCase):
-    """A fresh directory for each test, in which commands run in process; nothing sleeps, no TF_ variable counts."""
+    """A fresh directory for each test, in which commands run in process; nothing sleeps, and its variables end with it."""
 
     stream: Callable[[], io.StringIO] = io.StringIO
 
@@ -160,8 +164,7 @@ class InStack(unittest.TestCase):
         holder = temporary_directory()
         self.addCleanup(holder.cleanup)
         self.directory = holder.name
-        clean = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
-        for patch in (mock.patch.dict(os.environ, clean, clear=True),
+        for patch in (mock.patch.dict(os.environ),
                       mock.patch.object(main.Stop, "sleep", lambda stop, seconds: None)):
             patch.start()
             self.addCleanup(patch.stop)

@@ -14,7 +14,6 @@ import unittest
 from engine import Engine
 
 with_real_tool = unittest.skipUnless(os.environ.get("MINIGRAPH_REAL_WORDS"), "set MINIGRAPH_REAL_WORDS=1 to ask tofu")
-PROVIDER_SETTINGS = {name: value for name, value in os.environ.items() if name == "TF_CLI_CONFIG_FILE"}
 
 
 class Words(Engine):
@@ -30,5 +29,5 @@ class Words(Engine):
     def is_valid_for_tofu(self, stack):
         self.lay_out(stack)
         commands = ["init", "validate"] if re.search("module|provider|backend|local_|random_|time_", stack) else ["validate"]
-        return all(subprocess.run(["tofu", command], cwd=self.directory, capture_output=True, stdin=subprocess.DEVNULL,
-                                  env={**os.environ, **PROVIDER_SETTINGS}).returncode == 0 for command in commands)
+        return all(subprocess.run(["tofu", command], cwd=self.directory, capture_output=True,
+                                  stdin=subprocess.DEVNULL).returncode == 0 for command in commands)

@@ -73,7 +73,7 @@ class WorkDoneOnce(Checked):
 
     def test_a_long_check_tells_of_its_progress_in_ci_but_not_into_a_pipe(self):
         for value in ("true", ""):
-            os.environ.update(CI=value, TF_BUILD="", TF_IN_AUTOMATION="")
+            os.environ["CI"] = value
             with mock.patch.object(main, "PROGRESS_EVERY", 0):
                 self.assertEqual(bool(value), "Still comparing u0 (" in self.compared(self.units(1, 2), "-json").err)
 

@@ -99,8 +99,7 @@ class StateSharedWithTheRealTool(unittest.TestCase):
 
     def real(self, directory: str, *words: str) -> str:
         """Run the real tool and return what it prints."""
-        kept = {name: value for name, value in os.environ.items() if not name.startswith("TF_")}
-        done = subprocess.run([str(TOOL), *words], cwd=directory, env={**kept, "CHECKPOINT_DISABLE": "1"},
+        done = subprocess.run([str(TOOL), *words], cwd=directory,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, universal_newlines=True, encoding="utf-8")
         self.assertEqual(done.returncode, 0, done.stdout)
         return done.stdout

@@ -106,9 +106,8 @@ def clone(directory: Path, short: bool) -> dict[str, str]:
     if short:
         demo = directory / "code" / "fixtures" / "demo" / "main.tf.json"
         demo.write_text(demo.read_text().replace('"1s"', '"1ms"'))
-    kept = {name: value for name, value in os.environ.items() if not name.startswith(("TF_", "GIT_"))}
-    path = os.pathsep.join([str(directory / "bin"), kept.get("PATH", "")])
-    return {**kept, "HOME": str(directory / "home"), "PATH": path, "CHECKPOINT_DISABLE": "1"}
+    path = os.pathsep.join([str(directory / "bin"), os.environ.get("PATH", "")])
+    return {**os.environ, "HOME": str(directory / "home"), "PATH": path}
 
 
 def save_files(document: str, directory: Path) -> None:
