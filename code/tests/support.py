@@ -12,6 +12,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 import warnings
 from pathlib import Path
@@ -25,6 +26,7 @@ plain_shell.hide_settings()
 CODE = Path(__file__).resolve().parent.parent
 FIXTURES = CODE / "tests" / "fixtures"
 RECORDED = CODE / "tests" / "recorded"
+PATIENCE = 120  # seconds to wait for an event. Only a spec that hangs ever gets there.
 sys.path[:0] = [str(CODE), *(str(CODE / "tools" / name)
                              for name in ("recorded_cases", "real_tools", "stress", "spec_quality", "type_table",
                                           "front_ends"))]
@@ -146,8 +148,14 @@ def unwrapped(text: str) -> str:
 
 
 def allowed(seconds: float) -> float:
-    """Return how long a spec may compute. Measuring the coverage makes it several times slower."""
-    return seconds * (5 if sys.gettrace() else 1)
+    """Return how long a spec may compute here, if it may take so long on a machine that sorts these numbers in 0.08 s.
+
+    Measuring the coverage makes it several times slower.
+    """
+    began = time.process_time()
+    sorted(range(100_000), key=lambda number: str(number * 7919 % 100_003))
+    slowness = max(1.0, (time.process_time() - began) / 0.08)
+    return seconds * slowness * (5 if sys.gettrace() else 1)
 
 
 def data(**resources: Any) -> dict[str, Any]:
@@ -156,7 +164,7 @@ def data(**resources: Any) -> dict[str, Any]:
 
 
 class InStack(unittest.TestCase):
-    """A fresh directory for each test, in which commands run in process; nothing sleeps, and its variables end with it."""
+    """A fresh directory for each test, in which commands run in process; no time passes, and its variables end with it."""
 
     stream: Callable[[], io.StringIO] = io.StringIO
 
@@ -165,6 +173,7 @@ class InStack(unittest.TestCase):
         self.addCleanup(holder.cleanup)
         self.directory = holder.name
         for patch in (mock.patch.dict(os.environ),
+                      mock.patch("time.monotonic", lambda: 1000.0),
                       mock.patch.object(main.Stop, "sleep", lambda stop, seconds: None)):
             patch.start()
             self.addCleanup(patch.stop)

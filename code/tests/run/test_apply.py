@@ -11,7 +11,7 @@ from hashlib import sha1
 from typing import Any, Optional
 from unittest import mock
 
-from support import InStack, Ran, data, write
+from support import PATIENCE, InStack, Ran, data, write
 
 import main
 from main import Attributes, Instance, LocalFile, PlanOptions, Runtime, State, StepError
@@ -196,7 +196,7 @@ class StillRunning(InDirectory):
             return seconds[0]
         file = main.StateFile(self.path("terraform.tfstate"), "test")
         self.addCleanup(file.__exit__)
-        runtime = Runtime(lambda asked: self.assertTrue(done.wait(10)), lambda: 0.0, self.directory)
+        runtime = Runtime(lambda asked: self.assertTrue(done.wait(PATIENCE)), lambda: 0.0, self.directory)
         config = main.plannable(main.load_config(self.directory))
         plan = main.make_plan(config, main.read_state(file.read().decode(), ""), PlanOptions(verb),
                               lambda address, key, instance: instance.attributes)

@@ -16,11 +16,13 @@ from typing import Any
 import cases
 import crash
 import support
+from support import PATIENCE
 
+OUTLASTING = 3 * PATIENCE  # seconds. Whoever waits for such a step fails the spec.
 REAL_TOOL = shutil.which("tofu") or shutil.which("terraform")
 FILES_THEN_SLEEP = {"resource": {
     "local_file": {name: {"filename": f"${{path.module}}/out/{name}.txt", "content": name} for name in "abc"},
-    "time_sleep": {"long": {"create_duration": "30s", "depends_on": [f"local_file.{name}" for name in "abc"]}},
+    "time_sleep": {"long": {"create_duration": f"{OUTLASTING}s", "depends_on": [f"local_file.{name}" for name in "abc"]}},
     "terraform_data": {"after": {"input": "${time_sleep.long.id}"}}}}
 DATA = {"resource": {"terraform_data": {"a": {"input": "one"}, "b": {"input": "${terraform_data.a.id}"}}}}
 
@@ -55,10 +57,10 @@ class InDirectory(unittest.TestCase):
         process.kill()
         process.communicate()
 
-    def ended(self, process: "subprocess.Popen[str]", within: float = 10.0) -> crash.Ended:
-        """Return how the process ends; it must within so many seconds."""
+    def ended(self, process: "subprocess.Popen[str]") -> crash.Ended:
+        """Return how the process ends. It must not wait for an OUTLASTING step."""
         started = time.perf_counter()
-        stdout, stderr = process.communicate(timeout=within)
+        stdout, stderr = process.communicate(timeout=PATIENCE)
         return crash.Ended(process.returncode, self.seen + (stdout or ""), stderr or "", time.perf_counter() - started)
 
     def addresses(self) -> list[str]:
@@ -76,6 +78,16 @@ class InDirectory(unittest.TestCase):
 class KillNine(unittest.TestCase):
     """After SIGKILL at any moment the next command knows every object that exists."""
 
+    DIE_IN_REWRITE = """
+def write_half_and_die(self, state):
+    data = "".join(main.state_pieces(state)).encode()
+    self.file.truncate(0)
+    self.file.write(data[:len(data) // 2])
+    self.file.flush()
+    os.kill(os.getpid(), signal.SIGKILL)
+main.StateFile.write = write_half_and_die
+"""
+
     def test_eight_kills_lose_nothing(self) -> None:
         """The quick form of ``crash.py --count 500``: a plain stack, and one with modules and moves."""
         done, losses = crash.campaigns(seed=20, count=8, jobs=2, per_campaign=4, size=10)
@@ -84,11 +96,6 @@ class KillNine(unittest.TestCase):
 
     def test_a_kill_in_the_middle_of_a_rewrite_loses_nothing(self) -> None:
         """The state file is cut short then; journal and backup of the old bytes bring it back."""
-        self.assertTrue(any(self.kill_in_rewrite(seconds) for seconds in (0.1, 0.25, 0.4, 0.7, 1.2, 2)),
-                        "no kill hit a rewrite: the injection does not work")
-
-    def kill_in_rewrite(self, seconds: float) -> bool:
-        """Kill an apply while it rewrites the state slowly; return whether the kill left half a file."""
         with support.temporary_directory() as name:
             directory = Path(name)
             stack = {"resource": {"local_file": {
@@ -96,13 +103,12 @@ class KillNine(unittest.TestCase):
             (directory / "main.tf.json").write_text(json.dumps(stack))
             crash.run(directory, "apply")
             (directory / "main.tf.json").write_text(json.dumps(stack).replace('"content": "', '"content": "new '))
-            killed = crash.run(directory, "apply", kill=crash.Moment(seconds, line=8),
-                               patch=crash.SLOW_WRITE.format(pause=0.8))
-            cut = crash.raw_state(directory) is None
+            killed = crash.run(directory, "apply", patch=self.DIE_IN_REWRITE)
+            self.assertIn("Creation complete", killed.stdout)
+            self.assertIsNone(crash.raw_state(directory), "no kill hit a rewrite: the injection does not work")
             crash.check_after_kill(directory, killed.stdout)
             crash.check_converges(directory, False)
             crash.check_destroys(directory)
-            return cut
 
 
 class KillInAMove(InDirectory):
@@ -210,7 +216,7 @@ class OneInterrupt(InDirectory):
     """The first SIGINT or SIGTERM starts nothing new, stops sleeps, saves, releases the lock and exits 1."""
 
     def interrupted(self, number: int) -> crash.Ended:
-        """Interrupt an apply in a sleep of 30 seconds and return how it ends."""
+        """Interrupt an apply in a long sleep and return how it ends."""
         self.write(FILES_THEN_SLEEP)
         process = self.started("apply", until="time_sleep.long: Creating...")
         process.send_signal(number)
@@ -219,7 +225,7 @@ class OneInterrupt(InDirectory):
     def assert_stopped_cleanly(self, ended: crash.Ended) -> None:
         """The finished files are saved, the cut-off sleep and what waited for it are not there."""
         self.assertEqual(1, ended.status, ended)
-        self.assertLess(ended.seconds, 5)
+        self.assertLess(ended.seconds, OUTLASTING)
         self.assertNotIn("Traceback", ended.stderr)
         self.assertIn("Interrupt received.", ended.stderr)
         self.assertIn("Gracefully shutting down...", ended.stderr)
@@ -239,13 +245,13 @@ class OneInterrupt(InDirectory):
 
     def test_a_destroy_that_sleeps_keeps_the_object(self) -> None:
         """A time_sleep whose destroy is cut off stays in the state."""
-        self.write({"resource": {"time_sleep": {"long": {"destroy_duration": "30s"}}}})
+        self.write({"resource": {"time_sleep": {"long": {"destroy_duration": f"{OUTLASTING}s"}}}})
         self.assertEqual(0, crash.run(self.directory, "apply").status)
         process = self.started("destroy", until="time_sleep.long: Destroying...")
         process.send_signal(signal.SIGINT)
         ended = self.ended(process)
         self.assertEqual(1, ended.status, ended)
-        self.assertLess(ended.seconds, 5)
+        self.assertLess(ended.seconds, OUTLASTING)
         self.assertEqual(["time_sleep.long"], self.addresses())
         crash.check_whole(self.directory)
 
@@ -254,12 +260,12 @@ class TwoInterrupts(InDirectory):
     """The second SIGINT leaves at once with 130; the journal keeps what was done and what was under way."""
 
     def test_the_second_one_does_not_wait(self) -> None:
-        """The step under way cannot be stopped and would take 30 seconds."""
+        """The step under way cannot be stopped and would outlast the spec."""
         self.write({"resource": {
             "local_file": {"a": {"filename": "out/a.txt", "content": "a"}},
             "terraform_data": {"slow": {"input": "${local_file.a.id}"}}}})
         process = self.started("apply", until="terraform_data.slow: Creating...",
-                               patch=crash.SLOW_CREATE.format(pause=30))
+                               patch=crash.SLOW_CREATE.format(pause=OUTLASTING))
         process.send_signal(signal.SIGINT)
         assert process.stderr is not None
         told = ""
@@ -268,7 +274,7 @@ class TwoInterrupts(InDirectory):
         process.send_signal(signal.SIGINT)
         ended = self.ended(process)
         self.assertEqual(130, ended.status, ended)
-        self.assertLess(ended.seconds, 5)
+        self.assertLess(ended.seconds, OUTLASTING)
         self.assertIn("Two interrupts received.", ended.stderr)
         self.assertNotIn("Traceback", ended.stderr)
         self.assert_nothing_lost()
@@ -295,7 +301,7 @@ class OtherEnds(InDirectory):
             os.close(read_end)
             process = crash.start(self.directory, command, stdout=write_end)
             os.close(write_end)
-            stderr = process.communicate(timeout=20)[1]
+            stderr = process.communicate(timeout=PATIENCE)[1]
             self.assertIn(process.returncode, (141, -signal.SIGPIPE), (command, stderr))
             self.assertNotIn("Traceback", stderr)
             self.assertNotIn("BrokenPipeError", stderr)
@@ -308,7 +314,7 @@ class OtherEnds(InDirectory):
         self.write(DATA)
         with open("/dev/full", "w") as full:
             process = crash.start(self.directory, "apply", stdout=full)
-            stderr = process.communicate(timeout=20)[1]
+            stderr = process.communicate(timeout=PATIENCE)[1]
         self.assertNotIn("Traceback", stderr)
         self.assertEqual(0, process.returncode, stderr)
         self.assertEqual(["terraform_data.a", "terraform_data.b"], self.addresses())
@@ -543,7 +549,8 @@ main.TerraformData.create = create_when_told
     def test_lock_timeout_waits(self) -> None:
         """The second apply goes on when the first one has ended, and finds nothing to do."""
         first = self.holder()
-        waiting = self.started("apply", "-lock-timeout=20s", until="Acquiring state lock. This may take a few moments...")
+        waiting = self.started("apply", f"-lock-timeout={PATIENCE}s",
+                               until="Acquiring state lock. This may take a few moments...")
         self.go_on.touch()
         second = self.ended(waiting)
         self.assertEqual(0, second.status, second)
@@ -586,7 +593,8 @@ main.TerraformData.create = create_when_told
         self.write(DATA)
         with support.temporary_directory() as other:
             slow = {**DATA["resource"]["terraform_data"], "c": {
-                "provisioner": {"local-exec": {"command": "sleep 1"}}}}
+                "provisioner": {"local-exec": {"command": "while [ -e hold ]; do sleep 0.05; done"}}}}
+            (Path(other) / "hold").touch()
             (Path(other) / "main.tf.json").write_text(json.dumps({"resource": {"terraform_data": slow}}))
             command = [REAL_TOOL, f"-chdir={other}", "apply", "-auto-approve", "-no-color",
                        f"-state={self.directory / crash.STATE}"]
@@ -600,7 +608,9 @@ main.TerraformData.create = create_when_told
             ours = crash.run(self.directory, "plan")
             self.assertEqual(1, ours.status, ours)
             self.assert_locked_out(ours.stderr)
-            waiting = crash.run(self.directory, "apply", "-lock-timeout=20s")
+            process = self.started("apply", f"-lock-timeout={PATIENCE}s", until="Acquiring state lock.")
+            (Path(other) / "hold").unlink()
+            waiting = self.ended(process)
             self.assertEqual(0, waiting.status, waiting)
-            self.assertEqual(0, holder.wait(timeout=20))
+            self.assertEqual(0, holder.wait(timeout=PATIENCE))
         crash.check_converges(self.directory, True)

@@ -8,7 +8,7 @@ import unittest
 from typing import Any, Optional
 from unittest import mock
 
-from support import allowed, deps
+from support import PATIENCE, allowed, deps
 
 import main
 
@@ -51,7 +51,7 @@ class InFlight:
     """A visit that counts how many run at once; ``cap`` of them wait for each other."""
 
     def __init__(self, cap: int) -> None:
-        self.lock, self.full = threading.Lock(), threading.Barrier(cap, timeout=10)
+        self.lock, self.full = threading.Lock(), threading.Barrier(cap, timeout=PATIENCE)
         self.now = self.most = 0
 
     def __call__(self, node: str) -> None:
@@ -182,7 +182,7 @@ class OneCoordinator(unittest.TestCase):
             if len(ticks) == 5:
                 enough.set()
         with mock.patch.object(main, "TURN", 0.001):
-            result = main.walk(deps("a"), lambda node: enough.wait(10), tick=tick)
+            result = main.walk(deps("a"), lambda node: enough.wait(PATIENCE), tick=tick)
         self.assertEqual((["a"], True), (result.completed, enough.is_set()))
 
 

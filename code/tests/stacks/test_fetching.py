@@ -20,7 +20,7 @@ from unittest import mock
 
 import main
 from native import Committed, block
-from support import temporary_directory
+from support import PATIENCE, temporary_directory
 from tables import Specs
 
 HAS_TOOL = shutil.which("tofu") or shutil.which("terraform") or os.environ.get("MINIGRAPH_REAL_GET")
@@ -404,8 +404,8 @@ class WhenTheToolFails(WithCache):
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
                 with open(self.outside / "alive") as pipe:  # it opens when a download has begun, and ends with the last
                     process.send_signal(number)
-                    self.assertTrue(select.select([pipe], [], [], 20)[0], number)
-            for _ in range(400):
+                    self.assertTrue(select.select([pipe], [], [], PATIENCE)[0], number)
+            for _ in range(20 * PATIENCE):
                 time.sleep(0.05 if self.entries() else 0)
             self.assertEqual([], self.entries())
 

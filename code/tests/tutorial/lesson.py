@@ -12,7 +12,7 @@ from typing import Any, Iterator
 from unittest import mock
 
 sys.path.append(str(Path(__file__).resolve().parent.parent))  # so that the specs also run from this folder
-from support import FIXTURES, InStack, config, deps, failing, main, unwrapped, write  # noqa: E402, F401
+from support import FIXTURES, PATIENCE, InStack, config, deps, failing, main, unwrapped, write  # noqa: E402, F401
 
 
 class Lesson(InStack):
@@ -64,7 +64,7 @@ class Sleepless(main.Provider):
 
     def __init__(self, together: int = 1) -> None:
         self.seconds, self.now, self.most_at_once = 0.0, 0, 0
-        self.lock, self.barrier = threading.Lock(), threading.Barrier(together, timeout=20)
+        self.lock, self.barrier = threading.Lock(), threading.Barrier(together, timeout=PATIENCE)
 
     def create(self, planned: dict[str, Any], runtime: Any) -> dict[str, Any]:
         with self.lock:

@@ -7,7 +7,7 @@ Apply.finish() and RandomPet.create().
 import threading
 import unittest
 
-from lesson import deps, main
+from lesson import PATIENCE, deps, main
 
 
 class Order(unittest.TestCase):
@@ -31,7 +31,7 @@ class Parallelism(unittest.TestCase):
     """Two visits get past a Barrier(2) only if they wait at it at the same time. Otherwise both fail."""
 
     def test_two_nodes_that_do_not_need_each_other_run_at_the_same_time(self):
-        barrier = threading.Barrier(2, timeout=10)
+        barrier = threading.Barrier(2, timeout=PATIENCE)
         result = main.walk(deps("a, b"), lambda node: barrier.wait(), parallelism=2)
         self.assertEqual({}, result.failed)
 
@@ -41,6 +41,6 @@ class Parallelism(unittest.TestCase):
         self.assertEqual({"a", "b"}, set(result.failed))
 
     def test_a_node_of_the_second_wave_does_not_wait_for_the_whole_first_wave(self):
-        barrier = threading.Barrier(2, timeout=10)  # b, of wave 2, meets slow, of wave 1
+        barrier = threading.Barrier(2, timeout=PATIENCE)  # b, of wave 2, meets slow, of wave 1
         result = main.walk(deps("b>a, slow"), lambda node: node == "a" or barrier.wait(), parallelism=2)
         self.assertEqual({}, result.failed)

@@ -3,6 +3,9 @@ from __future__ import annotations
 
 import random
 import unittest
+from unittest import mock
+
+from support import allowed
 
 import fuzz
 
@@ -18,7 +21,8 @@ class DamagedFiles(unittest.TestCase):
 
     def test_a_hundred_inputs(self) -> None:
         """Configuration in both spellings, YAML, state, journal, and plans as files and as text."""
-        self.assertEqual([], fuzz.check_range(self.sound, 1, range(100)))
+        with mock.patch.multiple(fuzz, SECONDS=allowed(fuzz.SECONDS), NATIVE_SECONDS=allowed(fuzz.NATIVE_SECONDS)):
+            self.assertEqual([], fuzz.check_range(self.sound, 1, range(100)))
 
     def test_the_sound_files_are_accepted(self) -> None:
         """Every command works on the undamaged directories, so a refusal is due to the damage."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import signal
+import sys
 import tempfile
 import time
 from pathlib import Path
@@ -31,8 +32,11 @@ from case_steps import (
     written_files,
 )
 from case_tools import (
+    CODE,
     Case,
     Facts,
+    Program,
+    compiled,
     error_lines,
     first_refusal,
     last_line,
@@ -41,6 +45,20 @@ from case_tools import (
     show,
     write_files,
 )
+
+WITH_LONG_SLEEPS = """
+import signal, sys
+sys.path.insert(0, sys.argv.pop(1))
+import main
+sleep, go_on = main.Stop.sleep, []
+signal.signal(signal.SIGUSR1, lambda *_: go_on.append(True))
+def sleep_until_told(stop, seconds):
+    while seconds > 1 and not go_on:
+        sleep(stop, 0.02)
+    sleep(stop, 0 if go_on else seconds)
+main.Stop.sleep = sleep_until_told
+main.command()
+"""
 
 
 def check_bugs(tool: Any, case: Case, directory: str) -> list[str]:
@@ -116,9 +134,18 @@ def wait_for_next_second() -> None:
     time.sleep(1.02 - time.time() % 1)
 
 
+def program_with_long_sleeps() -> Program:
+    """Return minigraph, in which a sleep of over a second lasts until SIGUSR1 or an interrupt.
+
+    So it cannot end before a busy machine has sent the signal.
+    """
+    folder = str(Path(compiled(CODE / "main.py")).parent)
+    return Program("program", [sys.executable, "-S", "-c", WITH_LONG_SLEEPS, folder])
+
+
 def interrupted(directory: str, cue: str) -> tuple[int, str]:
     """Return exit status and log of an apply that is interrupted when a line with the cue appears."""
-    process = program().start(directory, "apply", "-no-color", "-auto-approve")
+    process = program_with_long_sleeps().start(directory, "apply", "-no-color", "-auto-approve")
     lines = []
     assert process.stdout is not None
     for line in process.stdout:
@@ -133,12 +160,11 @@ def interrupted(directory: str, cue: str) -> tuple[int, str]:
 def check_two_at_once(tool: Any, case: Case, directory: str) -> list[str]:
     """Return what is wrong when a second apply and a plan start while an apply is running."""
     write_files(directory, case["files"], {case["steps"][0]["config"]: "main.tf.json"})
-    first = program().start(directory, "apply", "-no-color", "-auto-approve")
+    first = program_with_long_sleeps().start(directory, "apply", "-no-color", "-auto-approve")
     assert first.stdout is not None
     for line in first.stdout:
         if "Creating..." in line:
             break
-    first.send_signal(signal.SIGSTOP)  # else it could end before a busy machine has started the others
     found = []
     beside = {command: program().start(directory, command, "-no-color") for command in ("apply", "plan")}
     for command, process in beside.items():
@@ -148,11 +174,11 @@ def check_two_at_once(tool: Any, case: Case, directory: str) -> list[str]:
             found.append(
                 f"{command} beside a running apply: exit {process.returncode}, does not say {missing}"
             )
-    waiting = program().start(directory, "plan", "-no-color", "-lock-timeout=20s")
-    first.send_signal(signal.SIGCONT)
+    waiting = program().start(directory, "plan", "-no-color", "-lock-timeout=120s")
+    first.send_signal(signal.SIGUSR1)
     text = waiting.communicate()[0]
     if waiting.returncode:
-        found.append(f"plan -lock-timeout=20s: exit {waiting.returncode}: {error_lines(text)}")
+        found.append(f"plan -lock-timeout=120s: exit {waiting.returncode}: {error_lines(text)}")
     first.communicate()
     if first.wait():
         found.append(f"the first apply: exit {first.returncode}")
