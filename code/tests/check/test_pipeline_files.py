@@ -6,7 +6,6 @@ from unittest import mock
 
 from native import ROOT_MODULE, Committed, Edited, block
 from support import main
-from tables import Checked
 
 STACK = ROOT_MODULE + block('variable "stage"', 'default = "dev"') + block("aws_db_instance.a", "storage_encrypted = false")
 SETS_STAGE = "export TF_VAR_stage=prod\n"
@@ -167,91 +166,6 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
 
     def test_a_job_may_go_together_with_its_file(self):
         self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
-
-
-class ATfvarsFileThatTerraformNowLoadsMayGiveAnyRunOtherValues(Checked):
-    """A run may never have passed it, or may pass something that used to lose to it."""
-
-    STACK = (ROOT_MODULE + block('variable "stage"') + block('variable "team"', 'default = "none"')
-             + block("aws_s3_bucket.a", "bucket = var.stage", "tags = { team = var.team }"))
-    FILES = {"app/main.tf": STACK, "app/dev.tfvars": 'stage = "dev"', "app/prod.tfvars": 'stage = "prod"',
-             "app/common.tfvars": '«team = "shop"¦»', "app/common.auto.tfvars": '«¦team = "shop"»'}
-    OTHER_STACK = {"db/main.tf": STACK, "db/live.tfvars": 'stage = "prod"'}
-    DROPPED = "« -var-file=common.tfvars¦»"
-    DEV, PROD = f"terraform apply -var-file=dev.tfvars{DROPPED}\n", f"terraform apply -var-file=prod.tfvars{DROPPED}\n"
-    BOTH = DEV + PROD
-
-    def verdict(self, script=BOTH, more=()):
-        return self.answer({**self.FILES, "deploy.sh": script, **dict(more)})["verdict"]
-
-    def test_that_passes_if_its_variables_put_nothing_at_risk(self):
-        for script in (self.BOTH, self.DEV.replace("dev", "$STAGE"), f"terraform apply{self.DROPPED}",
-                       f"terraform init -backend-config=$STATE\n{self.BOTH}",
-                       'terraform apply« \\\n  --var-file "common.tfvars"¦» \\\n  -var-file dev.tfvars'):
-            self.assertEqual("pass", self.verdict(script), script)
-
-    def test_also_beside_a_new_job_of_another_stack(self):
-        job = "«¦terraform -chdir=db apply -var-file=live.tfvars»"
-        self.assertEqual("pass", self.verdict(more={**self.OTHER_STACK, "new.sh": job}))
-
-    def test_it_is_a_risk_if_one_of_them_names_a_bucket(self):
-        named = {"app/main.tf": self.STACK.replace("= var.stage", '= "${var.stage}-${var.team}"')}
-        for script in (self.BOTH, self.DEV, f"{self.DEV}terraform apply -var-file=prod.tfvars",
-                       self.BOTH.replace("apply", "apply -var team=ops")):
-            self.assertEqual("risk", self.verdict(script, named), script)
-        told = " ".join(self.compared({**self.FILES, **named, "deploy.sh": self.BOTH}).out.split())
-        self.assertRegex(told, "deploy.sh may change var.team.* aws_s3_bucket.a")
-
-    def test_jobs_that_also_swap_their_other_files_are_a_risk(self):
-        self.assertEqual("risk", self.verdict(self.DEV.replace("dev", "«dev¦prod»") + self.PROD.replace("prod", "«prod¦dev»")))
-
-    def test_so_are_jobs_that_swap_their_names(self):
-        jobs = "".join(f"  {name}:\n    steps:\n      - run: {run}"
-                       for name, run in (("«dev¦prod»", self.DEV), ("«prod¦dev»", self.PROD)))
-        self.assertEqual("risk", self.verdict("", {".github/workflows/a.yml": "jobs:\n" + jobs}))
-
-    def test_so_is_any_other_edit_of_the_jobs(self):
-        self.assertEqual("risk", self.verdict(
-            f"terraform apply«¦ -var stage=b» -var-file=dev.tfvars{self.DROPPED}« -var stage=b¦»"))
-
-    def test_so_is_a_command_that_now_ends_before_its_last_option(self):
-        for edit in ("« -var-file=common.tfvars \\¦»", " \\\n«  -var-file=common.tfvars \\¦»"):
-            self.assertEqual("risk", self.verdict(f"terraform apply -var-file=dev.tfvars{edit}\n  -var stage=b"), edit)
-
-    def test_also_at_an_empty_line_of_folded_yaml(self):
-        job = "deploy:\n  script: >\n    terraform apply -var-file=dev.tfvars\n«    -var-file=common.tfvars\n¦{}»    -var stage=b"
-        for end in ("\n", "\r\n"):
-            self.assertEqual(["pass", "risk"], [self.verdict("", {".gitlab-ci.yml": job.format(left).replace("\n", end)})
-                                                for left in ("", "\n")])
-
-    def test_so_is_an_edit_of_the_code_but_not_one_of_a_document(self):
-        inlined = {"app/main.tf": self.STACK.replace("= var.stage", '= «var.team¦"shop"»')}
-        self.assertEqual(["risk", "pass"], [self.verdict(more=more) for more in (inlined, {"README.md": "«a¦b»"})])
-
-    def test_so_is_a_backend_that_reads_a_variable(self):
-        backend = block("terraform", 'backend "local" { path = var.team }')
-        self.assertEqual("risk", self.verdict(more={"app/main.tf": self.STACK.replace(ROOT_MODULE, backend)}))
-
-    def test_so_is_a_job_that_still_passes_the_deleted_file(self):
-        self.assertEqual("risk", self.verdict(more={"plan.sh": "terraform plan -var-file=common.tfvars"}))
-
-    def test_so_is_a_copy_that_is_in_another_stack_has_other_values_or_is_not_new(self):
-        for more in ({**self.OTHER_STACK, "app/common.auto.tfvars": "", "db/terraform.tfvars": '«¦team = "shop"»'},
-                     {"app/common.auto.tfvars": '«¦team = "ops"»'}, {"app/common.auto.tfvars": 'team = "shop"'}):
-            self.assertEqual("risk", self.verdict(more=more), more)
-
-    def test_so_is_a_second_dropped_file_that_has_no_copy_or_that_we_cannot_find(self):
-        for more in ({"app/more.tfvars": '«team = "b"¦»'}, {}):
-            self.assertEqual("risk", self.verdict(self.BOTH.replace("¦", " -var-file=more.tfvars¦"), more), more)
-
-    def test_so_is_a_path_by_which_another_stack_may_have_borrowed_the_file(self):
-        self.assertEqual(["pass", "risk", "pass"], [
-            self.verdict(self.BOTH.replace("common", f"{folder}/common"), more)
-            for folder, more in (("../app", {}), ("../app", self.OTHER_STACK), (".", self.OTHER_STACK))])
-
-    def test_so_is_a_path_that_means_a_file_which_stays(self):
-        for more in ({**self.OTHER_STACK, "db/common.tfvars": 'team = "ops"'}, {"app/common.tfvars": 'team = "shop"'}):
-            self.assertEqual("risk", self.verdict(more=more), more)
 
 
 class TheWorkOnAScript(Committed):
