@@ -5,8 +5,10 @@ The results for AWS are those of real plans with the provider 6.46.0.
 from __future__ import annotations
 
 import json
+import re
 
 from native import block, lock
+from support import main
 from tables import Specs
 
 
@@ -245,6 +247,19 @@ class TheRelease(Rules):
         self.assertIn("The stack uses version 3.1.0", left_out("3.1.0"))
         pinned = block("terraform", block("required_providers", 'google = { version = "~> 3.1" }'))
         self.assertIn("version ~> 3.1", self.left_out(pinned + block("google_compute_network.a", 'name = "«a¦b»"')))
+
+
+class NoRowCrashesTheCheck(Rules):
+
+    def test_a_type_is_edited_for_each_combination_of_fields(self):
+        rows = re.findall(r"(?m)^([a-z]\w*_\w+) (\|.*)", main.TYPE_TABLE)
+        chosen = {frozenset(re.findall(r"\| (\S+)", fields)): (kind, fields) for kind, fields in rows}
+        text = ""
+        for kind, fields in chosen.values():
+            named = re.search(r"\| (?:always|sometimes|arguments) \+?,?([a-z]\w*)(?![\w.=])", fields)
+            text += block(f"{kind}.a", f'{named[1] if named else "description"} = "«old¦new»"')
+        changed = {each["address"] for each in self.answer(text)["changes"]}
+        self.assertEqual({f"{kind}.a" for kind, _ in chosen.values()}, changed)
 
 
 class ATypeWithoutARow(Rules):
