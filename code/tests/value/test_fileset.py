@@ -1,6 +1,7 @@
 """fileset() gives the real names, or says that it does not know. Each value is OpenTofu 1.11.5's."""
 from __future__ import annotations
 
+import json
 import os
 
 from native import ROOT_MODULE, block
@@ -53,6 +54,13 @@ class APatternIsMatchedNameByName(InTree):
             fileset("d", "{v1, a.yaml}")  ->  ["v1"]
             fileset("d", "{v1,?.{yaml,yml}}")  ->  ["a.yaml","b.yml","v1"]
             fileset(".", "{pages,d}/**/*.js")  ->  ["pages/[id]/a.js","pages/top.js"]""")
+
+    def test_from_the_root_a_name_is_the_whole_path_without_its_first_slash(self):
+        found = json.dumps([self.path("d2/c.yaml")[1:]], ensure_ascii=False)
+        self.check(f"""
+            fileset("/", abspath("d2/*.yaml"))  ->  {found}
+            fileset("/.", abspath("d2/c.yaml"))  ->  {found}
+            fileset("/", substr(abspath("d2/*.yaml"), 1, -1))  ->  {found}""")
 
     def test_many_stars_take_no_time(self):
         self.check('fileset("long", "*a*a*a*a*a*a*a*a*a*a*b")  ->  []')
