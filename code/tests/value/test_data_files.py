@@ -32,6 +32,14 @@ class Yaml(unittest.TestCase):
             "a: |-\n  12\nb: |\n   \nc: 1": '{"a":"12","b":null,"c":1}',
             "\ufeff---\r\na: b # c\r\n...\r\n": '{"a":"b"}'})
 
+    def test_blanks_at_the_end_of_a_line_go_unless_they_are_escaped(self):
+        self.check({
+            '- "one\\   \n  two"': '["one  two"]',
+            '- "x\\ \\  \t\n\n  y"': r'["x  \ny"]',
+            '- "x\\\\\\   \n  y"': r'["x\\  y"]',
+            '- "x\\\\   \n  y"': r'["x\\ y"]',
+            "- 'x\\   \n  y'\n- x\\   \n  y": r'["x\\ y","x\\ y"]'})
+
     def test_collections_may_be_indented_or_in_brackets(self):
         self.check({
             "a:\n- b\n- - c\n-\nd:": '{"a":["b",["c"],null],"d":null}',
