@@ -61,6 +61,18 @@ class AllOutputArrivesOnANonBlockingPipe(AProcess):
         self.assertEqual(self.refused("validate"), self.read_late("validate", unbuffered="1"))
 
 
+class AProgramThatCallsMain(Engine):
+
+    def test_keeps_its_own_streams_and_the_order_of_its_lines(self):
+        with open(self.path("out"), "w") as out, open(self.path("err"), "w") as err:
+            with mock.patch.multiple(sys, stdout=out, __stdout__=out, stderr=err, __stderr__=err):
+                print("before")
+                main.main(["version"])
+                print("after")
+                self.assertEqual((out, err), (sys.stdout, sys.stderr))
+        self.assertRegex(self.text("out"), r"(?s)\Abefore\nminigraph v.*\nafter\n\Z")
+
+
 @unittest.skipUnless(os.path.exists("/dev/full"), "needs /dev/full")
 class AStdoutThatTakesNoByte(AProcess):
 
