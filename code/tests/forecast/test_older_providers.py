@@ -83,6 +83,40 @@ class OlderMajorVersions(Versioned):
             """, self.edited)
 
 
+class ArgumentsThatOnlyVersionSixOfAwsDrops(Versioned):
+    """The results for version 5 are those of plans with the provider 5.100.0."""
+
+    def test_an_address_is_in_a_vpc_however_the_files_say_so(self):
+        self.agree("""
+            aws_eip ~> 5.0: «vpc = true¦domain = "vpc"»  ->  update? pass
+            aws_eip: «vpc = true¦domain = "vpc"»  ->  update? pass
+            aws_eip ~> 5.0: «domain = "vpc"¦vpc = true»  ->  update? pass
+            aws_eip ~> 5.0: «vpc = true¦»  ->  update? pass""", self.edited)
+
+    def test_any_other_value_may_replace_it(self):
+        self.agree("""
+            aws_eip ~> 5.0: domain = "«vpc¦standard»"  ->  replace? risk
+            aws_eip ~> 5.0: «vpc = true¦domain = "standard"»  ->  replace? risk
+            aws_eip ~> 5.0: vpc = «true¦false»  ->  replace? risk
+            aws_eip ~> 5.0: «vpc = true¦domain = "vpc"»; address = "«192.0.2.1¦192.0.2.2»"  ->  replace fail""", self.edited)
+
+    def test_the_others_keep_their_rules_in_version_five(self):
+        self.agree("""
+            aws_redshift_cluster ~> 5.0: «logging { enable = true }¦»  ->  update? pass
+            aws_eks_addon ~> 5.0: resolve_conflicts = "«NONE¦OVERWRITE»"  ->  update pass
+            aws_batch_job_queue ~> 5.0: compute_environments = ["«a¦b»"]  ->  update pass
+            aws_flow_log 5.100.0: log_group_name = "«a¦b»"  ->  replace pass
+            aws_api_gateway_deployment ~> 5.0: «stage_name = "prod"¦»  ->  replace pass
+            aws_instance ~> 5.0: cpu_core_count = «1¦2»; ebs_block_device { device_name = "a" }  ->  replace fail""", self.edited)
+
+    def test_to_take_one_out_for_version_six_replaces_nothing(self):
+        needs = block("terraform", block("required_providers", 'aws = { version = "~> «5¦6».0" }'))
+        for kind, line in (("aws_api_gateway_deployment", 'stage_name = "prod"'), ("aws_ssm_association", 'instance_id = "i"'),
+                           ("aws_spot_instance_request", "block_duration_minutes = 60"), ("aws_instance", "cpu_core_count = 2"),
+                           ("aws_ecs_task_definition", 'inference_accelerator { device_name = "a" }')):
+            self.assertNotIn("replace", self.forecast(needs + block(f"{kind}.a", f"«{line}¦»")), kind)
+
+
 class WhatACustomDiffOnlyReads(Versioned):
 
     def test_it_is_updated_in_place(self):

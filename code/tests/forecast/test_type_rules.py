@@ -184,7 +184,7 @@ class ReleasesThatWereNotRead(Rules):
             6.999.0 aws_secretsmanager_secret: replica { newer = "«a¦b»" }  ->  replace? a
             6.999.0 aws_secretsmanager_secret: description = "«a¦b»"; tags = { newer = "«a¦b»" }  ->  update a
             6.999.0 aws_vpc: timeouts { create = "«1m¦2m»" }  ->  update a
-            5.100.0 aws_flow_log: log_group_name = "«a¦b»"  ->  replace? a""", self.locked)
+            5.100.0 aws_flow_log: older = "«a¦b»"  ->  replace? a""", self.locked)
 
     def test_the_answer_names_it_and_a_row_of_the_team_settles_it(self):
         texts = {"main.tf": block("aws_vpc.a", 'newer = "«a¦b»"')}
