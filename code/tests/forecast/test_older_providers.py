@@ -117,6 +117,22 @@ class ArgumentsThatOnlyVersionSixOfAwsDrops(Versioned):
             self.assertNotIn("replace", self.forecast(needs + block(f"{kind}.a", f"«{line}¦»")), kind)
 
 
+class AComputedArgumentInAVersionThatWasNotRead(Versioned):
+
+    def test_is_no_sure_loss_if_it_is_taken_out(self):
+        self.agree("""
+            aws_db_instance ~> 5.0: «snapshot_identifier = "a"¦»  ->  replace? risk
+            aws_s3_bucket ~> 5.0: «object_lock_enabled = true¦»  ->  replace? risk
+            aws_efs_file_system ~> 5.0: «encrypted = true¦»  ->  replace? risk
+            aws_db_instance ~> 6.0: «snapshot_identifier = "a"¦»  ->  pass""", self.edited)
+
+    def test_is_one_if_it_is_set_or_changed_or_is_not_computed(self):
+        self.agree("""
+            aws_db_instance ~> 5.0: «¦snapshot_identifier = "a"»  ->  replace fail
+            aws_db_instance ~> 5.0: snapshot_identifier = "«a¦b»"  ->  replace fail
+            aws_db_instance ~> 5.0: «storage_encrypted = true¦»  ->  replace fail""", self.edited)
+
+
 class WhatACustomDiffOnlyReads(Versioned):
 
     def test_it_is_updated_in_place(self):
