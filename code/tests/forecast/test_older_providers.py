@@ -133,6 +133,21 @@ class AComputedArgumentInAVersionThatWasNotRead(Versioned):
             aws_db_instance ~> 5.0: «storage_encrypted = true¦»  ->  replace fail""", self.edited)
 
 
+class TheLockOfABucket(Versioned):
+
+    def test_is_no_sure_loss_if_it_moves_from_its_block_to_its_argument(self):
+        moved = '«object_lock_configuration { object_lock_enabled = "Enabled" }¦object_lock_enabled = true»'
+        self.agree(f"""
+            aws_s3_bucket ~> 5.0: {moved}  ->  replace? risk
+            aws_s3_bucket ~> 6.0: {moved}  ->  replace? risk""", self.edited)
+
+    def test_a_new_one_replaces_the_bucket(self):
+        self.agree("""
+            aws_s3_bucket ~> 5.0: «¦object_lock_enabled = true»  ->  replace fail
+            aws_s3_bucket ~> 5.0: object_lock_enabled = «false¦true»  ->  replace fail
+            aws_s3_bucket ~> 6.0: object_lock_enabled = «true¦false»  ->  replace fail""", self.edited)
+
+
 class WhatACustomDiffOnlyReads(Versioned):
 
     def test_it_is_updated_in_place(self):
