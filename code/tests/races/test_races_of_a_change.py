@@ -1,11 +1,65 @@
 """A race needs both its steps, and the advice for a change is safe to follow."""
 from __future__ import annotations
 
+import json
+
 import main
 from native import block
+from support import run
 from tables import Specs, planned
 
 API = block("google_project_service.s", 'service = "pubsub.googleapis.com"')
+
+
+class AnImportedObjectExists(Specs):
+    LOOKUP = block("data.aws_route53_zone.z", 'name = "shop.example"') + block("x_y.a", "zone = data.aws_route53_zone.z.id")
+
+    def zone(self, each=()):
+        """Return a zone, and an import block for it."""
+        return (block("aws_route53_zone.own", 'name = "shop.example"'),
+                block("import", "to = aws_route53_zone.own", 'id = "Z1"', *each))
+
+    def adopting(self, each=()):
+        """Return the rules that the change breaks which adds the zone, and then those of its files alone."""
+        return [self.rules(self.LOOKUP + f"«¦{''.join(self.zone(each))}»"), self.alone()]
+
+    def alone(self):
+        found = json.loads(run(self.path("new"), "review", "-json", "-all").out)["findings"]
+        return " ".join(each["rule"] for each in found)
+
+    def test_so_nothing_is_too_early_for_it(self):
+        self.assertEqual(["", ""], self.adopting())
+
+    def test_nor_is_a_read_that_a_local_value_does_not_delay(self):
+        lookup = block("locals", "name = aws_route53_zone.own.name") + self.LOOKUP.replace('"shop.example"', "local.name")
+        for imports, rule in (("", "hidden-dependency"), (self.zone()[1], "")):
+            self.compared(lookup + self.zone()[0] + imports)
+            self.assertEqual(rule, self.alone())
+
+    def test_unless_another_environment_may_create_it(self):
+        self.assertEqual(["hidden-dependency"] * 2, self.adopting(each=['for_each = toset(["Z1"])']))
+
+    def test_or_its_block_may_make_another_instance(self):
+        topic = block("google_pubsub_topic.t", 'name = "t"', 'kms_key_name = "«a¦b»"')
+        imports = block("import", "to = google_project_service.s[0]", 'id = "shop/pubsub.googleapis.com"')
+        for count, rule in (("1", ""), ("2", "hidden-dependency"), ("var.n", "hidden-dependency")):
+            api = API.replace("}", f"count = {count}\n}}")
+            found = self.rules(block('variable "n"') + topic + f"«¦{api}{imports}»")
+            self.assertEqual([rule, rule], [found, self.alone()], count)
+
+    def test_or_the_change_replaces_it(self):
+        zone, imports = self.zone()
+        self.assertIn("hidden-dependency", self.rules(f"«¦{self.LOOKUP}»" + zone.replace("shop", "«old¦shop»") + imports))
+
+    def test_a_destroy_still_needs_its_order(self):
+        stack = (block("aws_iam_role.r") + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn")
+                 + block("aws_iam_role_policy_attachment.p", "role = aws_iam_role.r.name"))
+        self.compared(stack + block("import", "to = aws_iam_role_policy_attachment.p", 'id = "p"'))
+        self.assertEqual("hidden-dependency", self.alone())
+
+    def test_taking_the_import_block_out_again_brings_no_finding(self):
+        zone, imports = self.zone()
+        self.assertEqual("", self.rules(self.LOOKUP + zone + f"«{imports}¦»"))
 
 
 class BothSteps(Specs):
