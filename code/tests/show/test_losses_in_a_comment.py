@@ -68,6 +68,16 @@ class EachBlockThatLosesDataIsNamed(Comments):
             self.assertIn("minigraph:ignore", whole)
 
 
+class AListOfRisksThatIsCut(Comments):
+
+    def test_has_each_type(self):
+        profile = 'provider "aws" {{ profile = "{}" }}'.format
+        for number in (6, 7, 40):
+            self.setUp()
+            _, shown = self.comment({}, log_groups(number) | DATABASE | {"aws.tf": profile("a")}, {"aws.tf": profile("b")})
+            self.assertIn("aws_db_instance.orders", shown, number)
+
+
 class TheRowOnOtherBackendSettingsOfAJob(Comments):
 
     def test_is_never_folded(self):
