@@ -2,8 +2,8 @@
 import json
 import os
 
-from native import Stacks
-from support import FIXTURES, deps, main, write
+from native import Stacks, block
+from support import FIXTURES, deps, main, unwrapped, write
 
 SHOP = """
 variable "region" {
@@ -93,6 +93,43 @@ class TheStatusIsTheAnswer(Shop):
 
     def test_2_for_words_that_make_no_question(self) -> None:
         self.assertEqual([self.run_main("why").status, self.run_main("why", "a", "b", "-what").status], [2, 2])
+
+
+class ADataSourceBehindAnotherOne(Stacks):
+    """OpenTofu 1.11.5 and Terraform 1.15.5 read "b" during the plan wherever the answer is not "Yes"."""
+
+    LATE, AFTER = "depends_on = [x_y.r]", "depends_on = [data.x_y.a]"
+    CONDITION = block("lifecycle", block("postcondition", "condition = self.id != null", 'error_message = "-"'))
+
+    def answer(self, end, a=(LATE,), b=(AFTER,)):
+        self.root(block("x_y.r") + block("data.x_y.first", self.LATE) + block("data.x_y.a", *a) + block("data.x_y.b", *b))
+        return unwrapped(self.done("why", "data.x_y.b", end))
+
+    def test_does_not_wait_for_the_resource_that_delays_the_other(self):
+        self.assertRegex(self.answer("x_y.r"), r"\AIt depends on that, but its read does not wait.* A data source in its"
+                         r" depends_on does not delay a read.* -> depends_on = \[data.x_y.a, x_y.r\]\Z")
+
+    def test_nor_for_the_other_if_that_is_read_late(self):
+        self.assertRegex(self.answer("data.x_y.a"), r"\AIt depends on that, but .* If a change of x_y.r delays data.x_y.a"
+                         r" until the apply, data.x_y.b is read first.* -> depends_on = \[data.x_y.a, x_y.r\]\Z")
+
+    def test_waits_if_both_are_read_during_the_plan(self):
+        for lines in ((), ["depends_on = [data.x_y.first]"], [self.CONDITION]):
+            self.assertRegex(self.answer("data.x_y.a", a=lines), r"\AYes", lines)
+
+    def test_waits_if_it_names_the_resource_too_or_has_a_condition(self):
+        for lines in (["depends_on = [data.x_y.a, x_y.r]"], [self.AFTER, self.CONDITION]):
+            self.assertRegex(self.answer("data.x_y.a", b=lines), r"\AYes", lines)
+
+    def test_waits_if_it_uses_the_result_of_the_other_whatever_delays_that(self):
+        for lines in ([self.LATE], ["depends_on = [data.x_y.first]", self.CONDITION]):
+            self.assertRegex(self.answer("data.x_y.a", lines, [self.AFTER, "of = data.x_y.a.result"]), r"\AYes", lines)
+
+    def test_waits_if_the_call_of_its_module_has_the_depends_on(self):
+        self.root(block("x_y.r") + block("data.x_y.a", self.LATE) + block('module "m"', 'source = "./m"', self.AFTER),
+                  m=block("data.x_y.b"))
+        for end in ("x_y.r", "data.x_y.a"):
+            self.assertRegex(self.done("why", "module.m.data.x_y.b", end), r"\AYes", end)
 
 
 class OtherQuestions(Shop):
