@@ -115,6 +115,29 @@ class NotAboutOrder(Failed):
                        + block("aws_cloudwatch_log_group.g", 'name = "/aws/lambda/f"')))
 
 
+class AnObjectThatWasPresentButIsNowAbsent(Failed):
+    SUMMARY = "Provider produced inconsistent result after apply\n\n"
+    DETAIL = 'When applying changes to x_app.a, provider "provider[\\"x\\"]"\nproduced an unexpected new value{}, but now absent.'
+
+    def explained(self, text):
+        self.root(self.STACK)
+        self.files({"log": text})
+        return " ".join(self.done("explain", "log").split())
+
+    def test_may_have_lost_a_race(self):
+        for words in (": Root object was present", ": Root\nresource was present", " for was present"):
+            told = self.explained(f"Error: {self.SUMMARY}{self.DETAIL.format(words)}")
+            self.assertRegex(told, "x_app.a.* The error does not tell whether this is about order", words)
+
+    def test_is_found_without_the_word_error_however_long_the_text_is(self):
+        text = self.SUMMARY + self.DETAIL.format(": Root object was present") + "\n\nThis is a bug in the provider.\n" * 9
+        self.assertRegex(self.explained(text), "x_app.a.* The error does not tell")
+
+    def test_an_attribute_that_is_absent_is_the_fault_of_the_provider(self):
+        told = self.explained(f"Error: {self.SUMMARY}{self.DETAIL.format(': .tags: was present')}")
+        self.assertIn("That is not about order", told)
+
+
 class InUse(Failed):
 
     def test_the_holder_gets_the_line_and_a_known_edge_comes_first(self):
