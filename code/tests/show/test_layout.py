@@ -3,10 +3,11 @@ from __future__ import annotations
 
 import itertools
 import random
+import re
 import unittest
 from unittest import mock
 
-from support import deps, main
+from support import FIXTURES, deps, main, run
 
 import measure_layout
 
@@ -22,6 +23,13 @@ def columns(text, **frames):
     """Return the names in each column, such as "a | b c"."""
     by_left = main.grouped(sorted(laid_out(text, **frames).boxes.items()), lambda each: each[1].left)
     return " | ".join(" ".join(name for name, _ in by_left[left]) for left in sorted(by_left))
+
+
+def waves_by_column(picture):
+    """Return the numbers on the boxes in each column of an SVG."""
+    boxes = re.findall(r'</title><rect x="(\d+)".*?class="wave"[^>]*>(\d+)<', picture)
+    by_left = main.grouped(boxes, lambda box: int(box[0]))
+    return [[wave for _, wave in by_left[left]] for left in sorted(by_left)]
 
 
 def random_graph(seed):
@@ -62,12 +70,34 @@ class Columns(unittest.TestCase):
     def test_a_wide_wave_is_one_column(self):
         self.assertEqual(1, columns(", ".join(f"n{at}>a" for at in range(40))).count("|"))
 
-    def test_a_box_moves_towards_its_dependents_together_with_what_hangs_on_it(self):
+    def test_in_a_picture_of_up_to_twenty_boxes_each_column_is_a_wave(self):
+        self.assertEqual("a role | b policy | c | d", columns("d>c role, c>b, b>a, policy>role"))
+        self.assertEqual("a u v w x y z | b | c", columns("b>a, c>b, u, v, w, x, y, z"))
+        for number, first in ((20, "a role"), (21, "a")):
+            more = "".join(f", n{at}>d" for at in range(number - 5))
+            self.assertEqual(first, columns(f"d>c role, c>b, b>a{more}").partition(" |")[0])
+
+    def test_but_not_if_it_has_a_frame(self):
+        self.assertEqual("a | b | c role | d", columns("d>c role, c>b, b>a", m="a"))
+
+    def test_in_a_part_of_a_graph_the_waves_are_those_of_the_whole(self):
+        picture = main.render_svg(main.Drawn(deps("c>a b"), waves={"a": 1, "b": 2, "c": 3}))
+        self.assertEqual([["1"], ["2"], ["3"]], waves_by_column(picture))
+
+    def test_the_six_resources_of_the_first_wave_of_the_demo_stand_in_the_first_column(self):
+        for form in ("svg", "html"):
+            picture = run(str(FIXTURES / "demo"), "graph", f"-format={form}").out
+            self.assertEqual([["1"] * 6, ["2"] * 2, ["3"], ["4"]], waves_by_column(picture), form)
+
+    @mock.patch.object(main, "MOST_BOXES_IN_WAVES", 0)
+    def test_in_a_larger_one_a_box_moves_towards_its_dependents_together_with_what_hangs_on_it(self):
         self.assertEqual("a | b | c role | d policy", columns("d>c role, c>b, b>a, policy>role"))
 
+    @mock.patch.object(main, "MOST_BOXES_IN_WAVES", 0)
     def test_a_few_boxes_without_edges_stand_in_the_first_column(self):
         self.assertEqual("a x y | b", columns("b>a, x, y"))
 
+    @mock.patch.object(main, "MOST_BOXES_IN_WAVES", 0)
     def test_more_of_them_are_packed_into_a_frame_below_the_others(self):
         layout = laid_out("b>a, c>b, u, v, w, x, y, z")
         shelf = layout.frames[(main.WITHOUT_EDGES,)]
