@@ -55,6 +55,17 @@ class ANewCorrection(InACopy):
         errors, rows = self.written("aws_vpc | allways tags")
         self.assertEqual((True, {}), ('"allways" of aws_vpc is no field' in errors, rows))
 
+    def test_with_a_misspelled_argument_is_refused_and_gets_the_nearest_name(self):
+        for line, nearest in (("aws_sqs_queue | always dealy_seconds", "delay_seconds"),
+                              ("aws_vpc | no always cidr_blok", "cidr_block"),
+                              ("aws_instance | defaults root_block_device.volume_sise=8@5.0-", "root_block_device.volume_size")):
+            errors, rows = self.written(line)
+            self.assertEqual((True, {}), (f'Did you mean "{nearest}"?' in errors, rows), errors)
+
+    def test_may_name_an_argument_that_a_correction_lists_or_that_only_older_versions_have(self):
+        errors, rows = self.written("aws_vpc | always newer", "aws_vpc | arguments newer", "aws_sqs_queue | always older@-4.0")
+        self.assertEqual(("", ["aws_sqs_queue", "aws_vpc"]), (errors, sorted(rows)))
+
 
 class WhatOnlyTheSourceCanDo(InACopy):
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Container, Iterator
-from itertools import groupby
+from itertools import filterfalse, groupby
 
 from provider_rules import Argument, Rules
 
@@ -13,6 +13,10 @@ Corrections = list[tuple[str, list[list[str]]]]  # each name with its fields
 DEEPEST_DEFAULT = 4  # names in a path; below that, a row only says that it does not know the defaults
 DEEPEST_ARGUMENT = 2  # names in a path; below that, a row does not say which arguments there are
 BY_RELEASE = ("counted", "kept", "defaults", "sets", "hashed", "loose")  # the other facts are those of the newest release
+# Each word of these fields begins with the path of an argument. Others may name an attribute, or a setting of the provider.
+FIELDS_OF_ARGUMENTS = """updates always sometimes shrinks settable climbs appends across when unless migrates counted kept
+    defaults sets hashed loose members synonyms includes renamed manifest id spared drops wipes blank guarded boots snapshot
+    protected named exclusive file logs""".split()
 Spans = tuple[tuple[str, str], ...]  # each rule of an argument, with the releases in which it holds
 # The provider works these out from the tags or labels, and knows them in the plan.
 DERIVED = ("tags_all", "terraform_labels", "effective_labels", "effective_annotations")
@@ -173,6 +177,28 @@ def decided_by(corrections: Corrections) -> dict[str, set[str]]:
             field, *words = words[1:] if words[0] == "no" else words
             found.setdefault(name, set()).update([f"{field}:{path_of(each)}" for each in words] or [field])
     return found
+
+
+def is_for_older_versions(word: str) -> bool:
+    """Return whether a word of a row ends at some release, as name@-5.0 does."""
+    return bool(re.search(r"@[^@]*-[^@]+\Z", word))
+
+
+def unlisted_arguments(row: Row, fields: list[list[str]]) -> Iterator[tuple[str, set[str]]]:
+    """Yield each argument of a correction that its corrected row does not list, with those that it lists there."""
+    listed: dict[str, set[str]] = {}
+    for word in row.get("arguments", ()):
+        block, _, names = word.partition("@")[0].rpartition("=")
+        listed.setdefault(block, set()).update(names.split(","))
+    for words in fields:
+        field, *words = words[1:] if words[0] == "no" else words
+        if field not in FIELDS_OF_ARGUMENTS:
+            continue
+        for word in filterfalse(is_for_older_versions, words):
+            for path in paths_down_to(path_of(word).partition(":")[0]):
+                block, _, name = path.rpartition(".")
+                if block in listed and name not in listed[block]:
+                    yield path, {f"{block}.{each}".lstrip(".") for each in listed[block]}
 
 
 def correct(row: Row, fields: list[list[str]]) -> None:

@@ -9,6 +9,7 @@ To correct a rule, you need no clone and no network:
        aws_vpc | always tags
 
    "no always tags" takes a rule out. The section "facts about types" of main.py explains each field.
+   An argument that the row does not list under "arguments" is refused, unless it ends at a release, as name@-5.0 does.
 2. Run write.py without arguments, and read the result with "git diff --word-diff code/main.py".
 3. Commit corrected_parts.txt too. With it, write.py notices a deleted correction, which only the source can undo.
 
@@ -49,6 +50,7 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import closing
+from difflib import get_close_matches
 from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple, Optional
@@ -56,7 +58,8 @@ from typing import NamedTuple, Optional
 from go_source import TREE_ENTRY, Repository, Revision
 from older_rules import Releases, major_of, rows_of_removed_types, with_older_rules
 from provider_rules import Argument, Rules, rules_by_release
-from rows import Corrections, Row, correct, corrections_in, decided_by, harmless_in, line_of, row_of, rows_in, shortened
+from rows import (Corrections, Row, correct, corrections_in, decided_by, harmless_in, line_of, row_of, rows_in, shortened,
+                  unlisted_arguments)
 from unread_releases import Readings, with_doubts
 
 HERE = Path(__file__).parent
@@ -368,6 +371,15 @@ def refuse_what_needs_source(corrections: Corrections, rows: dict[str, Row], unr
                      f"    write.py CLONES {provider.name}")
 
 
+def refuse_unlisted_arguments(corrections: Corrections, rows: dict[str, Row]) -> None:
+    """Stop if a correction names an argument that its type does not have, which is probably misspelled."""
+    for name, fields in corrections:
+        for path, listed in unlisted_arguments(rows.get(name, {}), fields):
+            hint = "".join(f' Did you mean "{each}"?' for each in get_close_matches(path, sorted(listed), 1))
+            sys.exit(f'corrections.txt: {name} has no argument "{path}".{hint}\nNothing was written. If the name is right, list'
+                     f' it under "arguments" too. If only older versions have it, give its end, as in {path}@-5.0.')
+
+
 def main() -> None:
     known = providers_in((HERE / "providers.txt").read_text())
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -404,9 +416,11 @@ def main() -> None:
             found, types[provider] = job.result()
             rows.update(found)
     # 3. All get their corrections and labels.
+    with_list = {name: row for name, row in rows.items() if "arguments" in row}
     for name, fields in [*corrections, *((name, []) for name in harmless)]:
         if name in kept or not (is_type(name) and provider_of(name) in unread):
             correct(rows.setdefault(name, {"unrated": []} if is_type(name) else {}), fields)
+    refuse_unlisted_arguments(corrections, with_list)
     for name in kept & (harmless | holders):
         rows[name].pop("unlabelled", None)
     for name in sorted(kept - harmless - holders):
