@@ -92,6 +92,10 @@ class AScriptWhoseOldVersionGitCannotGive(Committed):
             for new in (apply("green"), apply("blue"), "terraform apply\n"):
                 self.assertEqual("risk", self.verdict(name, apply("red"), new), (name, new))
 
+    def test_is_none_if_it_is_a_binary_file_or_an_example(self):
+        self.assertEqual("pass", self.verdict("logo.png", b"\x89PNG\0a", b"\x89PNG\0b"))
+        self.assertEqual("pass", self.verdict("examples/run", "a", "b"))
+
 
 class AHookDoesNotChangeWhatGitIsAsked(Committed):
 
