@@ -59,6 +59,11 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         self.commit({"main.tf": STACK, "deploy.cmd": "set TF_VAR_name=audit\r\n".encode("utf-16")})
         self.assertEqual("risk", self.verdict())
 
+    def test_a_link_has_the_edit_of_its_target(self):
+        os.symlink("steps.txt", self.path("deploy"))
+        self.commit({"main.tf": STACK, "steps.txt": SETS_NAME})
+        self.assertEqual("risk", self.reviewed({"steps.txt": SETS_NAME.replace("audit", "other")})[1]["verdict"])
+
     def test_if_it_fails_the_files_are_read_also_those_that_are_yet_to_be_added(self):
         self.commit({"main.tf": STACK, ".gitignore": "mine/\n", "mine/deploy": SETS_NAME, "bin/lint": "tflint\n"})
         with failing_git("grep"):
