@@ -64,6 +64,11 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         self.commit({"main.tf": STACK, "steps.txt": SETS_NAME})
         self.assertEqual("risk", self.reviewed({"steps.txt": SETS_NAME.replace("audit", "other")})[1]["verdict"])
 
+    def test_a_link_to_a_document_is_no_script(self):
+        os.symlink("README.md", self.path(".cursorrules"))
+        self.commit({"main.tf": STACK, "README.md": SETS_NAME})
+        self.assertEqual("pass", self.verdict())
+
     def test_if_it_fails_the_files_are_read_also_those_that_are_yet_to_be_added(self):
         self.commit({"main.tf": STACK, ".gitignore": "mine/\n", "mine/deploy": SETS_NAME, "bin/lint": "tflint\n"})
         with failing_git("grep"):
