@@ -44,6 +44,11 @@ class APipelineFile(Committed):
             self.assertEqual("pass", self.verdict({"scripts/seed": "data\n" * 21}))
             self.assertEqual("risk", self.verdict({"deploy.sh": "true\n" * 21}))
 
+    def test_but_its_own_edit_is_no_risk(self):
+        self.commit({"main.tf": STACK, "load.sh": "cat seed.sql | psql\n", "seed.sql": "data\n" * 21})
+        with mock.patch.object(main, "MAX_PIPELINE_FILE", 100):
+            self.assertEqual("pass", self.reviewed({"seed.sql": "more\n" * 21})[1]["verdict"])
+
     def test_so_may_such_a_file_that_a_script_sources(self):
         with mock.patch.object(main, "MAX_PIPELINE_FILE", 100):
             self.assertEqual("risk", self.verdict({"deploy.sh": "source prod.conf\n", "prod.conf": "true\n" * 21}))
