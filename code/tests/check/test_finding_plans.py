@@ -149,10 +149,10 @@ class APlanIsTakenWhereItLies(Planning):
             self.assertEqual([own], [each["plan"].partition("/a/b/")[2] for each in answer["evidence"] if each["plan"]])
             self.git("clean -qfdx")
 
-    def test_a_download_of_which_git_cannot_say_what_it_tracks_is_an_error(self):
+    def test_a_plan_in_a_download_of_which_git_cannot_say_what_it_tracks_still_counts(self):
         self.edit(files={"u/terragrunt.hcl": 'terraform { source = "git::https://h.example/a.git?ref=v1" }'})
-        self.files({"u/.terragrunt-cache/a/b/tfplan": shown(), "u/.terragrunt-cache/a/b/.git": "gitdir: gone"})
-        self.assertIn("git", self.refused("review", "-since=HEAD", "-plan=."))
+        self.files({"u/.terragrunt-cache/a/b/tfplan": LOSS, "u/.terragrunt-cache/a/b/.git": "gitdir: gone"})
+        self.assertEqual(2, self.reviewed({}, "-plan=.")[0])
 
     def test_each_that_fits_several_runs_is_named_and_its_loss_counts(self):
         self.edit(files={f"app/{name}.tfvars": 'stage = "dev"' for name in ("dev", "prod")})
