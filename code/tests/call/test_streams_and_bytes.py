@@ -72,6 +72,10 @@ class AProgramThatCallsMain(Engine):
                 self.assertEqual((out, err), (sys.stdout, sys.stderr))
         self.assertRegex(self.text("out"), r"(?s)\Abefore\nminigraph v.*\nafter\n\Z")
 
+    def test_needs_no_flush_on_its_own_stderr(self):
+        with mock.patch.multiple(sys, stdout=io.StringIO(), stderr=mock.Mock(spec=["write", "isatty"])):
+            self.assertEqual(0, main.main(["version"]))
+
 
 @unittest.skipUnless(os.path.exists("/dev/full"), "needs /dev/full")
 class AStdoutThatTakesNoByte(AProcess):
