@@ -173,6 +173,24 @@ class ADeletedTfvarsFileHasMovedOnlyIfTheChangeAddsWhatTakesItsPlace(Edited):
         self.assertFalse(self.is_reported("", script="terraform init«\nterraform apply -var-file=common.tfvars¦»"))
 
 
+class ATfvarsFileThatTerraformNowLoadsByItself(Edited):
+    """It reaches prod too, although only the job of dev passed it."""
+
+    FILES = {"app/main.tf": AnExchangedValue.STACK, "app/prod.tfvars": "# nothing", "app/common.tfvars": '«stage = "a"¦»',
+             "prod.sh": "terraform -chdir=app apply -var-file=prod.tfvars"}
+
+    def is_reported(self, name, script):
+        found = self.answer({**self.FILES, f"app/{name}": '«¦stage = "a"»', "dev.sh": script})
+        return any(each["what"] == "dev.sh" for each in found["stakes"])
+
+    def test_is_a_risk_also_if_the_job_follows_it(self):
+        self.assertTrue(self.is_reported("common.auto.tfvars", "terraform -chdir=app apply -var-file=common«¦.auto».tfvars"))
+
+    def test_unlike_one_that_a_job_still_has_to_name(self):
+        for name in ("shared.tfvars", "env/common.auto.tfvars"):
+            self.assertFalse(self.is_reported(name, f"terraform -chdir=app apply -var-file=«common.tfvars¦{name}»"), name)
+
+
 class TheWorkOnAScript(Committed):
 
     def test_a_quote_that_ends_on_a_later_line_is_not_searched_in_every_way(self):
