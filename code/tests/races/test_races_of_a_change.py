@@ -51,6 +51,20 @@ class AnImportedObjectExists(Specs):
         zone, imports = self.zone()
         self.assertIn("hidden-dependency", self.rules(f"«¦{self.LOOKUP}»" + zone.replace("shop", "«old¦shop»") + imports))
 
+    def test_or_updates_it_for_a_resource_that_no_longer_waits(self):
+        topic = block("google_pubsub_topic.t", 'kms_key_name = "«a¦b»"', "«depends_on = [google_project_service.s]¦»")
+        imports = block("import", "to = google_project_service.s", 'id = "shop/pubsub.googleapis.com"')
+        updated = API.replace("}", "disable_on_destroy = «true¦false»\n}")
+        self.assertEqual(["", "hidden-dependency"], [self.rules(topic + api + imports) for api in (API, updated)])
+
+    def test_in_a_plan_a_lookup_finds_it_also_before_its_update(self):
+        text = self.LOOKUP + "".join(self.zone())
+        self.root(text)
+        for actions, is_found in (("no-op", False), ("update", False), ("delete create", True)):
+            self.show_json(text, [planned("aws_route53_zone.own", actions, {"comment": "a"}, {"comment": "b"})], {})
+            found = json.loads(self.run_main("review", "-plan=p", "-json").out)["findings"]
+            self.assertEqual(is_found, "hidden-dependency" in [each["rule"] for each in found], actions)
+
     def test_a_destroy_still_needs_its_order(self):
         stack = (block("aws_iam_role.r") + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn")
                  + block("aws_iam_role_policy_attachment.p", "role = aws_iam_role.r.name"))
