@@ -109,12 +109,13 @@ class ArgumentsThatOnlyVersionSixOfAwsDrops(Versioned):
             aws_api_gateway_deployment ~> 5.0: «stage_name = "prod"¦»  ->  replace pass
             aws_instance ~> 5.0: cpu_core_count = «1¦2»; ebs_block_device { device_name = "a" }  ->  replace fail""", self.edited)
 
-    def test_to_take_one_out_for_version_six_replaces_nothing(self):
+    def test_to_take_one_out_for_version_six_or_without_a_pin_is_no_sure_replacement(self):
         needs = block("terraform", block("required_providers", 'aws = { version = "~> «5¦6».0" }'))
         for kind, line in (("aws_api_gateway_deployment", 'stage_name = "prod"'), ("aws_ssm_association", 'instance_id = "i"'),
-                           ("aws_spot_instance_request", "block_duration_minutes = 60"), ("aws_instance", "cpu_core_count = 2"),
+                           ("aws_spot_instance_request", "block_duration_minutes = 60"),
                            ("aws_ecs_task_definition", 'inference_accelerator { device_name = "a" }')):
-            self.assertNotIn("replace", self.forecast(needs + block(f"{kind}.a", f"«{line}¦»")), kind)
+            for settings in (needs, ""):
+                self.assertEqual("replace? a", self.forecast(settings + block(f"{kind}.a", f"«{line}¦»")), kind)
 
 
 class AComputedArgumentInAVersionThatWasNotRead(Versioned):
