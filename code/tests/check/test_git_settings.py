@@ -103,8 +103,12 @@ class AScriptWhoseOldVersionGitCannotGive(Committed):
                 self.assertEqual("risk", self.verdict(name, apply("red"), new), (name, new))
 
     def test_is_none_if_it_is_a_binary_file_or_an_example(self):
-        self.assertEqual("pass", self.verdict("logo.png", b"\x89PNG\0a", b"\x89PNG\0b"))
+        self.assertEqual("pass", self.verdict("logo.xcf", b"gimp\0a", b"gimp\0b"))
         self.assertEqual("pass", self.verdict("examples/run", "a", "b"))
+
+    def test_nor_if_it_is_named_like_a_picture_or_an_archive(self):
+        for name in ("logo.png", "layer.zip"):
+            self.assertEqual("pass", self.verdict(name, "a pointer to a large file", "another"), name)
 
 
 class AHookDoesNotChangeWhatGitIsAsked(Committed):
