@@ -69,6 +69,13 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         self.commit({"main.tf": STACK, "README.md": SETS_NAME})
         self.assertEqual("pass", self.verdict())
 
+    def test_unless_the_link_itself_is_named_like_a_pipeline_file(self):
+        for name, target in ((".envrc", ".gitenv"), ("deploy.sh", "RUNBOOK.md"), ("Makefile", "license")):
+            self.setUp()
+            os.symlink(target, self.path(name))
+            self.commit({"main.tf": STACK, target: SETS_NAME})
+            self.assertEqual("risk", self.verdict(), name)
+
     def test_if_it_fails_the_files_are_read_also_those_that_are_yet_to_be_added(self):
         self.commit({"main.tf": STACK, ".gitignore": "mine/\n", "mine/deploy": SETS_NAME, "bin/lint": "tflint\n"})
         with failing_git("grep"):
