@@ -59,6 +59,10 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         self.commit({"main.tf": STACK, "deploy.cmd": "set TF_VAR_name=audit\r\n".encode("utf-16")})
         self.assertEqual("risk", self.verdict())
 
+    def test_nor_does_the_name_of_a_picture_or_an_archive(self):
+        self.commit({"main.tf": STACK, "bin/deploy.jar": SETS_NAME})
+        self.assertEqual("risk", self.verdict())
+
     def test_a_link_has_the_edit_of_its_target(self):
         os.symlink("steps.txt", self.path("deploy"))
         self.commit({"main.tf": STACK, "steps.txt": SETS_NAME})
@@ -114,7 +118,7 @@ class AScriptWhoseOldVersionGitCannotGive(Committed):
         self.assertEqual("pass", self.verdict("examples/run", "a", "b"))
 
     def test_nor_if_it_is_named_like_a_picture_or_an_archive(self):
-        for name in ("logo.png", "layer.zip"):
+        for name in ("logo.png", "layer.zip", "docs/Shot.PNG", "docs/pipeline.png", ".github/banner.png"):
             self.assertEqual("pass", self.verdict(name, "a pointer to a large file", "another"), name)
 
 
