@@ -68,6 +68,15 @@ class TheSearchForScriptsOnlySavesTime(Committed):
         self.commit({"main.tf": STACK, "steps.txt": SETS_NAME})
         self.assertEqual("risk", self.reviewed({"steps.txt": SETS_NAME.replace("audit", "other")})[1]["verdict"])
 
+    def test_that_edit_is_reported_once_under_the_name_of_the_edited_file(self):
+        for line in ("export TF_VAR_name={}\n", "terraform apply -var-file={}.tfvars\n"):
+            self.setUp()
+            for name in ("deploy.sh", "release.sh"):
+                os.symlink("ci/run.sh", self.path(name))
+            self.commit({"main.tf": STACK, "a.tfvars": "# a", "b.tfvars": "# b", "ci/run.sh": line.format("a")})
+            parts = self.reviewed({"ci/run.sh": line.format("b")})[1]["not_compared"]
+            self.assertEqual(["ci/run.sh"], [each["address"] for each in parts], line)
+
     def test_a_link_to_a_document_is_no_script(self):
         os.symlink("README.md", self.path(".cursorrules"))
         self.commit({"main.tf": STACK, "README.md": SETS_NAME})
