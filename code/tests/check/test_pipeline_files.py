@@ -186,6 +186,13 @@ class ATfvarsFileThatTerraformNowLoadsByItself(Edited):
     def test_is_a_risk_also_if_the_job_follows_it(self):
         self.assertTrue(self.is_reported("common.auto.tfvars", "terraform -chdir=app apply -var-file=common«¦.auto».tfvars"))
 
+    def test_casts_no_doubt_on_a_job_that_follows_another_file(self):
+        for added in ("app/team.auto.tfvars", "net/terraform.tfvars"):
+            found = self.answer({**self.FILES, "net/main.tf": AnExchangedValue.STACK, added: "«¦# nothing yet»",
+                                 "app/shared.tfvars": '«¦stage = "a"»',
+                                 "dev.sh": "terraform -chdir=app apply -var-file=«common¦shared».tfvars"})
+            self.assertNotIn("dev.sh", [each["what"] for each in found["stakes"]], added)
+
     def test_unlike_one_that_a_job_still_has_to_name(self):
         for name in ("shared.tfvars", "env/common.auto.tfvars"):
             self.assertFalse(self.is_reported(name, f"terraform -chdir=app apply -var-file=«common.tfvars¦{name}»"), name)
