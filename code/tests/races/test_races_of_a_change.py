@@ -27,7 +27,7 @@ class AnImportedObjectExists(Specs):
         found = json.loads(run(self.path("new"), "review", "-json", "-all").out)["findings"]
         return " ".join(each["rule"] for each in found)
 
-    def test_so_nothing_is_too_early_for_it(self):
+    def test_so_no_lookup_is_too_early_for_it(self):
         self.assertEqual(["", ""], self.adopting())
 
     def test_nor_is_a_read_that_a_local_value_does_not_delay(self):
@@ -57,10 +57,24 @@ class AnImportedObjectExists(Specs):
         updated = API.replace("}", "disable_on_destroy = «true¦false»\n}")
         self.assertEqual(["", "hidden-dependency"], [self.rules(topic + api + imports) for api in (API, updated)])
 
-    def test_in_a_plan_a_lookup_finds_it_also_before_its_update(self):
+    def test_or_updates_what_a_new_lookup_asks_for_or_reads(self):
+        imports = block("import", "to = aws_ssm_parameter.p", 'id = "url"')
+        lookup = block("data.aws_ssm_parameter.p", 'name = "url"') + block("x_y.a", "url = data.aws_ssm_parameter.p.value")
+        for value, rule in (("a", ""), ("«a¦b»", "hidden-dependency")):
+            parameter = block("aws_ssm_parameter.p", 'name = "url"', f'value = "{value}"')
+            self.assertEqual(rule, self.rules(f"{parameter}{imports}«¦{lookup}»"), value)
+
+    def test_but_it_may_lack_the_settings_that_its_block_gives_it(self):
+        bucket = "bucket = aws_s3_bucket.b.id"
+        stack = block("aws_s3_bucket.b") + block("aws_s3_bucket_acl.a", bucket, 'acl = "«private¦log-delivery-write»"')
+        controls = block("aws_s3_bucket_ownership_controls.c", bucket)
+        imports = block("import", "to = aws_s3_bucket_ownership_controls.c", 'id = "b"')
+        self.assertEqual(["hidden-dependency"] * 2, [self.rules(f"{stack}«¦{controls}{imports}»"), self.alone()])
+
+    def test_in_a_plan_a_lookup_waits_only_for_a_step_of_it(self):
         text = self.LOOKUP + "".join(self.zone())
         self.root(text)
-        for actions, is_found in (("no-op", False), ("update", False), ("delete create", True)):
+        for actions, is_found in (("no-op", False), ("update", True), ("delete create", True)):
             self.show_json(text, [planned("aws_route53_zone.own", actions, {"comment": "a"}, {"comment": "b"})], {})
             found = json.loads(self.run_main("review", "-plan=p", "-json").out)["findings"]
             self.assertEqual(is_found, "hidden-dependency" in [each["rule"] for each in found], actions)
