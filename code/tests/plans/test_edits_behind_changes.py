@@ -264,8 +264,9 @@ class TheWayBackInAForecast(Committed, Specs):
         self.root(stack % "b")
         self.assertIn("data.x_y.d is read during the apply, since it refers to what changes: of = aws_vpc.v.cidr_block"
                       " (main.tf:5). Its unknown result replaces aws_instance.i. If the value that it refers to and its own"
-                      " result both stay the same, pass that value through a local value. That ends the delay, unless a"
-                      " depends_on or a condition also causes it. But a first apply may then read too early.",
+                      " result both stay the same, pass that value through a local value. That ends the delay, unless"
+                      " another reference, a depends_on or a condition also causes it. But a first apply may then read"
+                      " too early.",
                       " ".join(self.done("why", "-since=HEAD").split()))
 
 
