@@ -72,6 +72,11 @@ class AProgramThatCallsMain(Engine):
                 self.assertEqual((out, err), (sys.stdout, sys.stderr))
         self.assertRegex(self.text("out"), r"(?s)\Abefore\nminigraph v.*\nafter\n\Z")
 
+    def test_has_streams_that_need_not_be_comparable(self):
+        stream = mock.MagicMock(spec=io.StringIO(), **{"__eq__.side_effect": AttributeError})
+        with mock.patch.multiple(sys, stdout=stream, stderr=io.StringIO()):
+            self.assertEqual(0, main.main(["version"]))
+
     def test_needs_no_flush_on_its_own_stderr(self):
         with mock.patch.multiple(sys, stdout=io.StringIO(), stderr=mock.Mock(spec=["write", "isatty"])):
             self.assertEqual(0, main.main(["version"]))
