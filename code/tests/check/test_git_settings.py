@@ -89,6 +89,12 @@ class TheSearchForScriptsOnlySavesTime(Committed):
             self.commit({"main.tf": STACK, target: SETS_NAME})
             self.assertEqual("risk", self.verdict(), name)
 
+    def test_no_link_has_the_edit_of_a_document(self):
+        self.files({".github/CODEOWNERS": "* @team\n"})
+        os.symlink("../README.md", self.path(".github/instructions"))
+        self.commit({"main.tf": STACK, "README.md": SETS_NAME})
+        self.assertEqual("pass", self.reviewed({"README.md": SETS_NAME.replace("audit", "other")})[1]["verdict"])
+
     def test_if_it_fails_the_files_are_read_also_those_that_are_yet_to_be_added(self):
         self.commit({"main.tf": STACK, ".gitignore": "mine/\n", "mine/deploy": SETS_NAME, "bin/lint": "tflint\n"})
         with failing_git("grep"):
