@@ -64,6 +64,9 @@ class AnImportedObjectExists(Specs):
             parameter = block("aws_ssm_parameter.p", 'name = "url"', f'value = "{value}"')
             self.assertEqual(rule, self.rules(f"{parameter}{imports}«¦{lookup}»"), value)
 
+    def test_a_lookup_that_comes_with_the_import_may_ask_for_a_name_that_it_has_yet_to_get(self):
+        self.assertEqual("hidden-dependency", self.rules(block("x_y.b") + f"«¦{self.LOOKUP}{''.join(self.zone())}»"))
+
     def test_but_it_may_lack_the_settings_that_its_block_gives_it(self):
         bucket = "bucket = aws_s3_bucket.b.id"
         stack = block("aws_s3_bucket.b") + block("aws_s3_bucket_acl.a", bucket, 'acl = "«private¦log-delivery-write»"')
