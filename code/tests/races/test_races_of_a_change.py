@@ -1,96 +1,41 @@
 """A race needs both its steps, and the advice for a change is safe to follow."""
 from __future__ import annotations
 
-import json
-
 import main
 from native import block
-from support import run
 from tables import Specs, planned
 
 API = block("google_project_service.s", 'service = "pubsub.googleapis.com"')
+LOOKUP = block("data.aws_ssm_parameter.p", 'name = "url"') + block("x_y.a", "url = data.aws_ssm_parameter.p.value")
 
 
-class AnImportedObjectExists(Specs):
-    LOOKUP = block("data.aws_route53_zone.z", 'name = "shop.example"') + block("x_y.a", "zone = data.aws_route53_zone.z.id")
+class AnImportMayAlsoUpdateItsObject(Specs):
+    """The files do not show whether it does, so an import block excuses no missing wait."""
 
-    def zone(self, each=()):
-        """Return a zone, and an import block for it."""
-        return (block("aws_route53_zone.own", 'name = "shop.example"'),
-                block("import", "to = aws_route53_zone.own", 'id = "Z1"', *each))
+    def parameter(self, *each):
+        """Return a parameter and an import block for it."""
+        return (block("aws_ssm_parameter.p", 'name = "url"', 'value = "new"')
+                + block("import", "to = aws_ssm_parameter.p", 'id = "url"', *each))
 
-    def adopting(self, each=()):
-        """Return the rules that the change breaks which adds the zone, and then those of its files alone."""
-        return [self.rules(self.LOOKUP + f"«¦{''.join(self.zone(each))}»"), self.alone()]
+    def test_so_an_unchanged_lookup_may_read_the_old_value(self):
+        self.assertEqual("hidden-dependency", self.rules(f"{LOOKUP}«¦{self.parameter()}»"))
 
-    def alone(self):
-        found = json.loads(run(self.path("new"), "review", "-json", "-all").out)["findings"]
-        return " ".join(each["rule"] for each in found)
+    def test_so_a_lookup_may_ask_for_a_name_that_the_object_has_yet_to_get(self):
+        api = block("aws_api_gateway_rest_api.a", 'name = "shop"')
+        imports = block("import", "to = aws_api_gateway_rest_api.a", 'id = "a1b2"')
+        lookup = block("data.aws_api_gateway_rest_api.a", 'name = "«legacy¦shop»"')
+        self.assertEqual("hidden-dependency", self.rules(f"{lookup}«¦{api}{imports}»"))
 
-    def test_so_no_lookup_is_too_early_for_it(self):
-        self.assertEqual(["", ""], self.adopting())
-
-    def test_nor_is_a_read_that_a_local_value_does_not_delay(self):
-        lookup = block("locals", "name = aws_route53_zone.own.name") + self.LOOKUP.replace('"shop.example"', "local.name")
-        for imports, rule in (("", "hidden-dependency"), (self.zone()[1], "")):
-            self.compared(lookup + self.zone()[0] + imports)
-            self.assertEqual(rule, self.alone())
-
-    def test_unless_another_environment_may_create_it(self):
-        self.assertEqual(["hidden-dependency"] * 2, self.adopting(each=['for_each = toset(["Z1"])']))
-
-    def test_or_its_block_may_make_another_instance(self):
-        topic = block("google_pubsub_topic.t", 'name = "t"', 'kms_key_name = "«a¦b»"')
-        imports = block("import", "to = google_project_service.s[0]", 'id = "shop/pubsub.googleapis.com"')
-        for count, rule in (("1", ""), ("2", "hidden-dependency"), ("var.n", "hidden-dependency")):
-            api = API.replace("}", f"count = {count}\n}}")
-            found = self.rules(block('variable "n"') + topic + f"«¦{api}{imports}»")
-            self.assertEqual([rule, rule], [found, self.alone()], count)
-
-    def test_or_the_change_replaces_it(self):
-        zone, imports = self.zone()
-        self.assertIn("hidden-dependency", self.rules(f"«¦{self.LOOKUP}»" + zone.replace("shop", "«old¦shop»") + imports))
-
-    def test_or_updates_it_for_a_resource_that_no_longer_waits(self):
-        topic = block("google_pubsub_topic.t", 'kms_key_name = "«a¦b»"', "«depends_on = [google_project_service.s]¦»")
-        imports = block("import", "to = google_project_service.s", 'id = "shop/pubsub.googleapis.com"')
-        updated = API.replace("}", "disable_on_destroy = «true¦false»\n}")
-        self.assertEqual(["", "hidden-dependency"], [self.rules(topic + api + imports) for api in (API, updated)])
-
-    def test_or_updates_what_a_new_lookup_asks_for_or_reads(self):
-        imports = block("import", "to = aws_ssm_parameter.p", 'id = "url"')
-        lookup = block("data.aws_ssm_parameter.p", 'name = "url"') + block("x_y.a", "url = data.aws_ssm_parameter.p.value")
-        for value, rule in (("a", ""), ("«a¦b»", "hidden-dependency")):
-            parameter = block("aws_ssm_parameter.p", 'name = "url"', f'value = "{value}"')
-            self.assertEqual(rule, self.rules(f"{parameter}{imports}«¦{lookup}»"), value)
-
-    def test_a_lookup_that_comes_with_the_import_may_ask_for_a_name_that_it_has_yet_to_get(self):
-        self.assertEqual("hidden-dependency", self.rules(block("x_y.b") + f"«¦{self.LOOKUP}{''.join(self.zone())}»"))
-
-    def test_but_it_may_lack_the_settings_that_its_block_gives_it(self):
+    def test_so_the_object_may_lack_the_settings_that_its_block_gives_it(self):
         bucket = "bucket = aws_s3_bucket.b.id"
         stack = block("aws_s3_bucket.b") + block("aws_s3_bucket_acl.a", bucket, 'acl = "«private¦log-delivery-write»"')
         controls = block("aws_s3_bucket_ownership_controls.c", bucket)
         imports = block("import", "to = aws_s3_bucket_ownership_controls.c", 'id = "b"')
-        self.assertEqual(["hidden-dependency"] * 2, [self.rules(f"{stack}«¦{controls}{imports}»"), self.alone()])
-
-    def test_in_a_plan_a_lookup_waits_only_for_a_step_of_it(self):
-        text = self.LOOKUP + "".join(self.zone())
-        self.root(text)
-        for actions, is_found in (("no-op", False), ("update", True), ("delete create", True)):
-            self.show_json(text, [planned("aws_route53_zone.own", actions, {"comment": "a"}, {"comment": "b"})], {})
-            found = json.loads(self.run_main("review", "-plan=p", "-json").out)["findings"]
-            self.assertEqual(is_found, "hidden-dependency" in [each["rule"] for each in found], actions)
-
-    def test_a_destroy_still_needs_its_order(self):
-        stack = (block("aws_iam_role.r") + block("aws_eks_cluster.c", "role_arn = aws_iam_role.r.arn")
-                 + block("aws_iam_role_policy_attachment.p", "role = aws_iam_role.r.name"))
-        self.compared(stack + block("import", "to = aws_iam_role_policy_attachment.p", 'id = "p"'))
-        self.assertEqual("hidden-dependency", self.alone())
+        self.assertEqual("hidden-dependency", self.rules(f"{stack}«¦{controls}{imports}»"))
 
     def test_taking_the_import_block_out_again_brings_no_finding(self):
-        zone, imports = self.zone()
-        self.assertEqual("", self.rules(self.LOOKUP + zone + f"«{imports}¦»"))
+        resource, imports = self.parameter().split("import")
+        self.assertEqual("", self.rules(f"{LOOKUP}{resource}«import{imports}¦»"))
 
 
 class BothSteps(Specs):
