@@ -33,6 +33,24 @@ class AnImportMayAlsoUpdateItsObject(Specs):
         imports = block("import", "to = aws_s3_bucket_ownership_controls.c", 'id = "b"')
         self.assertEqual("hidden-dependency", self.rules(f"{stack}«¦{controls}{imports}»"))
 
+    def test_the_finding_does_not_say_that_the_object_is_missing(self):
+        for each in ((), ['for_each = toset(["url"])']):
+            told = " ".join(self.compared(f"{LOOKUP}«¦{self.parameter(*each)}»").out.split())
+            self.assertIn("An import block names the object.", told)
+            self.assertNotIn("does not exist yet", told)
+
+    def test_nor_that_a_read_which_a_local_value_does_not_delay_must_fail(self):
+        lookup = block("locals", "name = aws_ssm_parameter.p.name") + LOOKUP.replace('"url"', "local.name")
+        self.root(lookup + self.parameter())
+        told = " ".join(self.told("review").split())
+        self.assertIn("before any step of aws_ssm_parameter.p", told)
+        self.assertNotIn("the first plan fails", told)
+
+    def test_the_import_of_another_object_changes_no_word(self):
+        other = block("aws_ssm_parameter.q", 'name = "other"') + block("import", "to = aws_ssm_parameter.q", 'id = "other"')
+        created = block("aws_ssm_parameter.p", 'name = "url"')
+        self.assertIn("does not exist yet", " ".join(self.compared(f"{LOOKUP}«¦{created}{other}»").out.split()))
+
     def test_taking_the_import_block_out_again_brings_no_finding(self):
         resource, imports = self.parameter().split("import")
         self.assertEqual("", self.rules(f"{LOOKUP}{resource}«import{imports}¦»"))
