@@ -34,10 +34,9 @@ class AnImportMayAlsoUpdateItsObject(Specs):
         self.assertEqual("hidden-dependency", self.rules(f"{stack}«¦{controls}{imports}»"))
 
     def test_the_finding_does_not_say_that_the_object_is_missing(self):
-        for each in ((), ['for_each = toset(["url"])']):
-            told = " ".join(self.compared(f"{LOOKUP}«¦{self.parameter(*each)}»").out.split())
-            self.assertIn("An import block names the object.", told)
-            self.assertNotIn("does not exist yet", told)
+        told = " ".join(self.compared(f"{LOOKUP}«¦{self.parameter()}»").out.split())
+        self.assertIn("An import block names the object.", told)
+        self.assertNotIn("does not exist yet", told)
 
     def test_nor_that_a_read_which_a_local_value_does_not_delay_must_fail(self):
         lookup = block("locals", "name = aws_ssm_parameter.p.name") + LOOKUP.replace('"url"', "local.name")
@@ -45,6 +44,19 @@ class AnImportMayAlsoUpdateItsObject(Specs):
         told = " ".join(self.told("review").split())
         self.assertIn("before any step of aws_ssm_parameter.p", told)
         self.assertNotIn("the first plan fails", told)
+
+    def test_with_for_each_another_environment_may_lack_the_object(self):
+        imported = self.parameter("for_each = toset(var.ids)")
+        told = self.compared(block('variable "ids"') + f"{LOOKUP}«¦{imported}»").out
+        self.assertIn("does not exist yet", " ".join(told.split()))
+
+    def test_an_import_into_one_call_does_not_hide_the_failure_of_another(self):
+        lookup = block("locals", "name = aws_ssm_parameter.p.name") + LOOKUP.replace('"url"', "local.name")
+        self.files({"m/main.tf": lookup + block("aws_ssm_parameter.p", 'name = "url"')})
+        calls = block('module "a"', 'source = "./m"') + block('module "b"', 'source = "./m"')
+        for call in "ab":
+            self.root(calls + block("import", f"to = module.{call}.aws_ssm_parameter.p", 'id = "url"'))
+            self.assertIn("the first plan fails", " ".join(self.told("review").split()), call)
 
     def test_the_import_of_another_object_changes_no_word(self):
         other = block("aws_ssm_parameter.q", 'name = "other"') + block("import", "to = aws_ssm_parameter.q", 'id = "other"')
