@@ -368,7 +368,7 @@ class NothingIsLost(Engine):
         self.assertEqual(self.state("b")["resources"][0]["owner"], {"team": "shop"})
 
     def test_a_full_disk_leaves_the_last_backup_whole(self):
-        def half(file, other):
+        def half(file, other, size):
             other.write(b"{")
             raise OSError(28, "No space left on device")
         self.applied(STACK)

@@ -200,6 +200,18 @@ main.StateFile.write = truncate_and_die
                 self.assertEqual(self.ALL, known)
                 crash.check_converges(self.directory, False)
 
+    def test_a_kill_around_the_mark_loses_nothing_and_the_next_run_removes_the_mark(self) -> None:
+        die = "os.kill(os.getpid(), signal.SIGKILL)"
+        for patch in (f"main.StateFile.mark = lambda file: {die}", self.DIE_AT_JOURNAL,
+                      f"main.StateFile.unmark = lambda file: file.is_rewritten and {die}"):
+            self.write(self.STACK)
+            self.assertEqual(0, crash.run(self.directory, "apply").status)
+            self.write({"resource": {**self.STACK["resource"], "terraform_data": {"new": {}}}})
+            self.killed("apply", patch=patch)
+            self.assertEqual(self.ALL, self.addresses()[:3])
+            self.assertEqual(0, crash.run(self.directory, "refresh").status)
+            crash.check_whole(self.directory)
+
     def test_a_recovery_that_dies_as_it_begins_its_own_journal(self) -> None:
         """The old journal holds the only word on three files until the new one is whole."""
         self.write(self.STACK)
@@ -275,7 +287,7 @@ class TwoInterrupts(InDirectory):
         ended = self.ended(process)
         self.assertEqual(130, ended.status, ended)
         self.assertLess(ended.seconds, OUTLASTING)
-        self.assertIn("Two interrupts received.", ended.stderr)
+        self.assertIn('Two interrupts received. Exiting immediately.\nRun "minigraph refresh" next', ended.stderr)
         self.assertNotIn("Traceback", ended.stderr)
         self.assert_nothing_lost()
         crash.check_converges(self.directory, False)
@@ -492,7 +504,7 @@ class MovedOn(InDirectory):
                                             "lifecycle": {"create_before_destroy": True}}}, "terraform_data": {"x": {}}}}
     DIE_AT_DELETE = "main.LocalFile.delete = lambda *given: os.kill(os.getpid(), signal.SIGKILL)"
 
-    def test_a_replacement_that_the_other_does_not_know_is_kept_as_deposed(self) -> None:
+    def test_a_replacement_that_the_other_does_not_know_is_named_and_stays(self) -> None:
         """Its serial is the least that it can be, and its word on the rest holds."""
         path = self.directory / "terraform.tfstate"
         self.write(self.V1)
@@ -504,10 +516,10 @@ class MovedOn(InDirectory):
         del before["resources"][1]
         path.write_text(json.dumps(before))
         shown = crash.run(self.directory, "plan", "-destroy", "-out=p")
-        self.assertIn("local_file.v (deposed object", shown.stdout)
+        self.assertIn("local_file.v: that run wrote out/v2.txt, which stays", shown.stderr)
         self.assertNotIn("terraform_data.x", shown.stdout)
         self.assertEqual(0, crash.run(self.directory, "apply", "p").status)
-        self.assertEqual(set(), crash.made_files(self.directory))
+        self.assertEqual({"out/v2.txt"}, crash.made_files(self.directory))
 
 
 class Contention(InDirectory):
@@ -522,11 +534,11 @@ def create_when_told(*given):
 main.TerraformData.create = create_when_told
 """
 
-    def holder(self) -> "subprocess.Popen[str]":
+    def holder(self, *options: str) -> "subprocess.Popen[str]":
         """Start an apply that holds the lock until it is told to go on."""
         self.write(DATA)
         self.go_on = self.directory / "go-on"
-        return self.started("apply", until="terraform_data.a: Creating...", patch=self.HOLD % str(self.go_on))
+        return self.started("apply", *options, until="terraform_data.a: Creating...", patch=self.HOLD % str(self.go_on))
 
     def assert_locked_out(self, stderr: str, operation: str = "OperationTypeApply") -> None:
         """The error says who holds the lock, since when and for what."""
@@ -545,6 +557,19 @@ main.TerraformData.create = create_when_told
         self.go_on.touch()
         self.assertEqual(0, self.ended(first).status)
         crash.check_converges(self.directory, False)
+
+    def test_without_the_lock_the_journal_of_a_running_apply_is_neither_read_nor_touched(self) -> None:
+        """Whichever of the two runs has -lock=false."""
+        for first, second in ((["-lock=false"], []), ([], ["-lock=false"])):
+            holder = self.holder(*first)
+            journal = (self.directory / crash.JOURNAL).read_bytes()
+            for command in ("plan", "refresh", "apply", "destroy"):
+                ended = crash.run(self.directory, command, *second)
+                self.assertEqual((0, ""), (ended.status, ended.stderr), (command, second))
+                self.assertEqual(journal, (self.directory / crash.JOURNAL).read_bytes())
+            self.assertEqual([crash.JOURNAL], [each.name for each in self.directory.glob("*journal")])
+            self.end(holder)
+            self.assertEqual(0, crash.run(self.directory, "destroy").status)
 
     def test_lock_timeout_waits(self) -> None:
         """The second apply goes on when the first one has ended, and finds nothing to do."""

@@ -96,14 +96,16 @@ class AWriteThatFails(Engine):
         with mock.patch.object(main, "open", disk.open, create=True):
             ran = self.run_main(*words)
         self.assertEqual(first, self.ids()[0], ran.err)
-        self.assertTrue(self.text() == self.before or self.state()["serial"] > json.loads(self.before)["serial"])
+        marks = ("", " ") if crash.JOURNAL in self.names() else ("",)
+        is_old = self.text() in [self.before + mark for mark in marks]
+        self.assertTrue(is_old or self.state()["serial"] > json.loads(self.before)["serial"])
         return ran
 
     def check_apply(self, disk):
         ran = self.run_on(disk, "apply", "-var=n=5")
         made = {line.partition("[id=")[2][:-1] for line in ran.out.splitlines() if "Creation complete" in line}
         if made - {*self.ids()}:
-            self.assertRegex(unwrapped(ran.err), "(?s)The journal beside the state file.*The next apply or destroy")
+            self.assertRegex(unwrapped(ran.err), "(?s)The journal .*tfstate.journal .*minigraph refresh")
         self.done("apply", "-var=n=5")
         self.assertEqual(5, len(self.ids()))
         # Only if the disk takes neither the journal nor the state, a step is lost. The error names it.
@@ -143,7 +145,7 @@ class AWriteThatFails(Engine):
         with mock.patch.object(main.StateFile, "write", side_effect=OSError(errno.EIO, "Input/output error")):
             self.refused("apply", "-var=n=5")
             for words in (("apply",), ("state", "rm", "terraform_data.a[0]")):
-                self.assertRegex(unwrapped(self.refused(*words)), "(?s)nput/output error.*journal.*next apply or destroy")
+                self.assertRegex(unwrapped(self.refused(*words)), "(?s)nput/output error.*tfstate.journal has.*minigraph refresh")
         self.assertIn("0 added", self.done("apply", "-var=n=5"))
 
 

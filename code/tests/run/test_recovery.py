@@ -1,20 +1,26 @@
 """What the next command makes of a journal, and of a lock that another one holds."""
 from __future__ import annotations
 
+import errno
+import itertools
 import json
 import os
+from pathlib import Path
 from unittest import mock
 
 from engine import Engine, output, thing
 from native import block
-from support import main
+from support import failing, main, unwrapped
 from tables import Specs
 
 JOURNAL = ".terraform.tfstate.journal"
 FILE = block("local_file.f", 'filename = "f.txt"', 'content = "whole"')
+OTHER = block("local_file.g", 'filename = "g.txt"', 'content = "other"')
+NOT_SAVED = """The state file is unchanged. Run "minigraph refresh" to update the state file before you use OpenTofu or
+Terraform, which do not read the journal."""
 
 
-class AJournal(Specs):
+class AfterAKill(Specs):
 
     def killed(self, text, operation="create", kind="local_file"):
         """Apply, and then put back the files as they were when a step began."""
@@ -32,12 +38,16 @@ class AJournal(Specs):
 
     def recovered(self):
         ran = self.run_main("plan")
-        return " ".join([ran.err, *self.planned()])
+        self.assertEqual(0, ran.status, ran.err)
+        return " ".join([unwrapped(ran.err).replace(unwrapped(NOT_SAVED), ""), *self.planned()])
+
+
+class AJournal(AfterAKill):
 
     def test_a_file_that_is_whole_is_adopted(self):
         self.killed(FILE)
         self.says(self.recovered(), """
-            Recovered the state from the journal of an interrupted run:
+            Read .terraform.tfstate.journal, the journal of an interrupted run:
               steps that had ended: 0
               local_file.f: its create was interrupted, but the object exists as planned and was
               adopted""")
@@ -46,7 +56,7 @@ class AJournal(Specs):
         self.killed(FILE)
         self.files({"f.txt": "who"})
         self.says(self.recovered(), """
-            Recovered the state from the journal of an interrupted run:
+            Read .terraform.tfstate.journal, the journal of an interrupted run:
               steps that had ended: 0
               local_file.f: its create was interrupted; a part of the object exists, so it is
               tainted
@@ -56,7 +66,7 @@ class AJournal(Specs):
         self.killed(FILE)
         os.remove(self.path("f.txt"))
         self.says(self.recovered(), """
-            Recovered the state from the journal of an interrupted run:
+            Read .terraform.tfstate.journal, the journal of an interrupted run:
               steps that had ended: 0
               local_file.f: its create was interrupted and left nothing
              local_file.f will be created""")
@@ -66,7 +76,7 @@ class AJournal(Specs):
         self.done("apply")
         self.killed(block("terraform_data.a", "input = 2"), "update", "terraform_data")
         self.says(self.recovered(), """
-            Recovered the state from the journal of an interrupted run:
+            Read .terraform.tfstate.journal, the journal of an interrupted run:
               steps that had ended: 0
               terraform_data.a: its update was interrupted and will be done again
              terraform_data.a will be updated in-place""")
@@ -78,14 +88,49 @@ class AJournal(Specs):
         self.assertEqual(({"local_file.f": ["current"]}, False),
                          (self.objects(), JOURNAL in self.names()))
 
-    def test_a_newer_state_gets_only_the_objects_that_it_lacks(self):
+    def test_a_command_that_only_reads_it_saves_nothing_and_names_refresh(self):
         self.killed(FILE)
-        self.files({"terraform.tfstate": {**self.finished, "serial": 9}})
-        self.assertEqual("", self.recovered())
-        self.files({"terraform.tfstate": {**self.finished, "serial": 9, "resources": []}})
-        self.says(self.recovered(), """
-            Recovered the state from the journal of an interrupted run:
-              local_file.f: added to the state, because the interrupted run created it""")
+        before = self.text(), self.text(JOURNAL)
+        for command in ("plan", "show", "output", "state list"):
+            self.assertIn(unwrapped(NOT_SAVED), unwrapped(self.run_main(*command.split()).err))
+            self.assertEqual(before, (self.text(), self.text(JOURNAL)))
+        self.assertNotIn("minigraph refresh", self.told("refresh"))
+        self.assertEqual(({"local_file.f": ["current"]}, False), (self.objects(), JOURNAL in self.names()))
+
+    def test_it_is_named_when_it_overrides_a_state_file(self):
+        self.root(thing("a"))
+        self.done("apply")
+        self.killed(thing("a") + FILE)
+        older = {**self.state(), "serial": 0}
+        for fault, text in (("missing or empty", ""), ("damaged", self.text()[:99]), ("older", older)):
+            self.files({"terraform.tfstate": text})
+            self.assertRegex(self.recovered(), f"{JOURNAL}, .* it overrides the state file, which is {fault} .*adopted *$")
+
+    def test_the_state_that_it_replaces_is_the_backup_of_the_whole_command(self):
+        self.root(thing("a"))
+        self.done("apply")
+        before = self.text()
+        self.killed(thing("a") + FILE)
+        os.remove(self.path("terraform.tfstate.backup"))
+        self.root(thing("a") + FILE + OTHER)
+        self.done("apply")
+        self.assertEqual(before, self.text("terraform.tfstate.backup"))
+
+    def test_a_damaged_state_does_not_replace_the_backup(self):
+        self.killed(FILE)
+        self.files({"terraform.tfstate": '{"version": 4, "ser', "terraform.tfstate.backup": "good"})
+        self.done("refresh")
+        self.assertEqual("good", self.text("terraform.tfstate.backup"))
+
+    def test_it_counts_on_a_file_system_without_locks(self):
+        self.killed(FILE)
+        with mock.patch("fcntl.lockf", side_effect=OSError(errno.ENOLCK, "No locks available")):
+            self.assertIn("0 added", self.done("apply", "-lock=false"))
+
+    def test_a_program_that_imports_minigraph_gets_the_state_and_the_messages(self):
+        self.killed(FILE)
+        state, remarks = main.recover(self.path(JOURNAL), b"", main.Runtime(None, None, self.directory))
+        self.assertEqual((["local_file.f"], "steps that had ended: 0"), ([*state.objects], remarks[0]))
 
     def test_that_of_another_state_is_refused(self):
         self.root(block("terraform_data.a"))
@@ -95,9 +140,9 @@ class AJournal(Specs):
         self.says(self.refused("apply"), """
             Error: Journal belongs to a different state
 
-            The state file and the journal beside it do not belong together: their
-            lineages differ. Nothing was changed. Restore the right state file, or move
-            the journal away.""")
+            terraform.tfstate and .terraform.tfstate.journal, the journal of an interrupted
+            run, have different lineages. Nothing was changed. Restore the right state
+            file, or move the journal away.""")
 
     def test_a_damaged_one_is_refused(self):
         self.root(FILE)
@@ -112,6 +157,108 @@ class AJournal(Specs):
                 ->  an entry has a field that should be a string""", reason)
 
 
+class AJournalIsVoidOnceAnotherProgramHasWrittenTheState(AfterAKill):
+    IGNORED = """Ignored .terraform.tfstate.journal, the journal of an interrupted run, because the state file has been
+                 written since that run began."""
+
+    def write_again(self):
+        """Do what OpenTofu does after a run without changes: write the same text, with the same serial."""
+        self.files({"terraform.tfstate": self.text().rstrip() + "\n"})
+
+    def test_a_file_that_state_rm_has_released_is_named_and_not_deleted(self):
+        self.killed(FILE)
+        self.files({"terraform.tfstate": {**self.finished, "serial": 9, "resources": []}})
+        self.root(thing("a"))
+        self.says(self.run_main("apply").err,
+                  f"{self.IGNORED} local_file.f: that run wrote f.txt, which stays and is not managed")
+        self.assertEqual(("whole", False), (self.text("f.txt"), JOURNAL in self.names()))
+
+    def test_a_file_that_the_state_has_is_not_named(self):
+        self.killed(FILE)
+        self.files({"terraform.tfstate": json.dumps(self.finished).replace('"f.txt"', '"./f.txt"')})
+        self.says(self.run_main("state", "list").err, self.IGNORED)
+
+    def test_a_file_that_is_back_after_a_killed_destroy_is_destroyed(self):
+        self.root(block("local_file.f", 'filename = "f.txt"', 'content = "whole"', "depends_on = [terraform_data.a]")
+                  + thing("a"))
+        self.done("apply")
+        self.killed(thing("b"), "delete", "terraform_data")
+        self.files({"f.txt": "whole"})
+        self.write_again()
+        self.done("destroy")
+        self.assertNotIn("f.txt", self.names())
+
+    def test_a_replacement_that_was_undone_is_not_repeated(self):
+        self.root(FILE)
+        self.done("apply")
+        self.killed(FILE.replace("whole", "newer"))
+        self.files({"f.txt": "whole"})
+        self.write_again()
+        self.root(FILE)
+        self.says(self.recovered(), self.IGNORED)
+
+    def test_a_file_that_the_state_has_with_its_old_content_is_named(self):
+        self.root(FILE)
+        self.done("apply")
+        self.killed(FILE.replace("whole", "newer"))
+        self.write_again()
+        self.assertIn("that run wrote f.txt", self.run_main("destroy").err)
+
+    def test_a_sensitive_filename_is_not_shown(self):
+        self.killed(FILE.replace('"f.txt"', 'sensitive("f.txt")'))
+        self.files({"terraform.tfstate": {**self.finished, "resources": []}})
+        self.assertIn("local_file.f: that run wrote (sensitive value), which", self.run_main("show").err)
+
+    def test_a_state_that_opentofu_has_encrypted_since_is_not_overwritten(self):
+        self.killed(FILE)
+        self.files({"terraform.tfstate": {"serial": 1, "encrypted_data": "eA=="}})
+        self.assertIn("OpenTofu has encrypted it", unwrapped(self.refused("apply")))
+        self.assertIn("encrypted_data", self.state())
+
+
+class ARunThatEndsByItselfLeavesNoMark(Engine):
+
+    def test_whether_its_steps_fail_or_not(self):
+        self.applied(thing("a"))
+        self.root(thing("a") + FILE)
+        with failing("local_file", "create"):
+            self.refused("apply")
+        self.assertEqual("}\n", self.text()[-2:])
+        for command in ("apply", "taint local_file.f", "destroy"):
+            self.done(*command.split())
+            self.assertEqual(["}\n", "}\n"], [self.text(name)[-2:] for name in ("terraform.tfstate", "terraform.tfstate.backup")])
+
+
+class ADamagedStateFile(Engine):
+
+    def test_is_reported_with_the_place_and_a_way_on(self):
+        self.applied(thing("a"))
+        self.applied(thing("b"))
+        self.files({"terraform.tfstate": self.text()[:30]})
+        self.says(self.refused("plan"), """
+            Error: The state file is damaged
+
+            terraform.tfstate is cut off at line 3, column 3. Nothing was changed. Repair it, or keep a copy of it and
+            restore an earlier state, such as terraform.tfstate.backup. An earlier state lacks the last changes, so read
+            the plan before you apply.""")
+        self.files({"terraform.tfstate": self.text("terraform.tfstate.backup")})
+        self.assertEqual("delete a, create b", self.actions())
+
+    def test_is_told_no_backup_that_is_not_there(self):
+        self.root(thing("a"))
+        for data, flaw in ((b'{\n<<<<<<< HEAD', "is not valid JSON at line 2, column 1"), (b'{\n"\xc3', "is not UTF-8 at line 2"),
+                           (b"\xef\xbb\xbf{}", "begins with a byte order mark"), (b'{"version": 4,', "is cut off at line 1")):
+            Path(self.path("terraform.tfstate")).write_bytes(data)
+            self.assertRegex(unwrapped(self.refused("apply")), f"tfstate {flaw}.* restore an earlier state\\. ")
+
+    def test_that_was_restored_is_not_called_newer_than_a_plan(self):
+        self.applied(thing("a"))
+        self.applied(thing("b"))
+        self.done("plan", "-out=p")
+        self.files({"terraform.tfstate": self.text("terraform.tfstate.backup")})
+        self.stops("The state has changed since this plan was made.", "p")
+
+
 class ALock(Specs):
 
     def setUp(self):
@@ -121,7 +268,7 @@ class ALock(Specs):
 
     def held(self, times, *words):
         """Return how an apply ends whose first tries to lock fail, and how long it has slept."""
-        with mock.patch("fcntl.lockf", side_effect=[BlockingIOError] * times + [None]), \
+        with mock.patch("fcntl.lockf", side_effect=itertools.chain([BlockingIOError] * times, itertools.repeat(None))), \
                 mock.patch("time.sleep") as sleep:
             ran = self.run_main("apply", *words)
         return ran, sum(call.args[0] for call in sleep.call_args_list)
@@ -142,6 +289,9 @@ class ALock(Specs):
         ends = [self.held(times, "-lock-timeout=2s") for times in (5, 4, 1)]
         self.assertEqual([(1, 2), (0, 2), (0, 0.5)], [(ran.status, slept) for ran, slept in ends])
         self.assertTrue(ends[0][0].out.startswith("Acquiring state lock."))
+
+    def test_force_unlock_is_told_that_it_ends_with_its_process(self):
+        self.assertIn("ends with the process that holds it", unwrapped(self.refused("force-unlock", "1234")))
 
     def test_a_system_without_locks_is_told_what_works(self):
         with mock.patch.dict("sys.modules", fcntl=None):
@@ -174,5 +324,5 @@ class AnErrorAfterTheLastStepLosesNothing(Engine):
         self.root(thing("a") + thing("b"))
         with mock.patch.object(main, "resource_documents", side_effect=OSError("it broke")):
             self.stops("Failed to save the state")
-        self.assertEqual(old, self.text())
+        self.assertEqual(f"{old} ", self.text())
         self.assertIn("No changes.", self.done("plan"))

@@ -403,6 +403,8 @@ def check_whole(directory: Path) -> None:
     expect(state is not None, "the state at rest is not version 4 JSON")
     expect(not (directory / JOURNAL).exists(), "the journal outlived a finished run")
     expect(not (directory / LOCK_INFO).exists(), "the lock file outlived a finished run")
+    for path in directory.glob(f"{STATE}*"):
+        expect(not path.read_bytes().endswith(b" "), f"the mark of {path.name} outlived a finished run")
     objects = known_objects(directory)
     expect(made_files(directory) == known_files(objects),
            f"disk and state differ: {sorted(made_files(directory) ^ known_files(objects))}")
