@@ -1,0 +1,130 @@
+"""One file has many paths: relative, absolute and through links. The engine knows it under each."""
+from __future__ import annotations
+
+import os
+from unittest import mock
+
+from engine import Engine
+from native import block
+from support import failing, main
+
+CREATES_FIRST = block("lifecycle", "create_before_destroy = true")
+PRIVATE = 'file_permission = "0600"'
+
+
+def at(name, path, *lines, content="x"):
+    return block(f"local_file.{name}", f'filename = "{path}"', f'content = "{content}"', *lines)
+
+
+class WithLinks(Engine):
+
+    def setUp(self):
+        super().setUp()
+        self.addCleanup(os.umask, os.umask(0o022))
+
+    def link(self, name, target):
+        os.symlink(target, self.path(name))
+
+    def mode(self, name):
+        return os.stat(self.path(name)).st_mode & 0o777
+
+
+class AnApplyKeepsAFileThatAnObjectStillLeadsTo(WithLinks):
+
+    def test_when_the_path_is_spelled_differently(self):
+        os.makedirs(self.path("etc/sub"))
+        self.link("folder", "etc")
+        self.link("deep", "etc/sub")
+        for number, path in enumerate(("etc/f", self.path("etc/f"), "folder/f", "deep/../f", "etc/f")):
+            self.applied(at(f"n{number}", path, CREATES_FIRST))
+            self.assertEqual("x", self.text("etc/f"), path)
+        self.done("destroy")
+        self.assertEqual(["sub"], os.listdir(self.path("etc")))
+
+    def test_when_it_was_written_through_a_row_of_links(self):
+        for old in ("real", "middle"):
+            self.link("middle", "real")
+            self.link("outer", "middle")
+            self.applied(at("f", old, CREATES_FIRST))
+            self.applied(at("f", "outer", CREATES_FIRST))
+            self.assertEqual(("x", True), (self.text("outer"), os.path.islink(self.path("outer"))))
+            self.done("destroy")
+            os.unlink(self.path("middle"))
+
+    def test_when_the_object_behind_a_link_is_unchanged(self):
+        self.link("alias", "real")
+        self.applied(at("a", "real") + at("b", "alias"))
+        self.applied(at("b", "alias"))
+        self.assertIn("No changes.", self.done("plan"))
+
+    def test_when_only_the_file_system_knows_that_two_paths_are_one(self):
+        """That is so for README and readme on macOS. Here, a link stands in that minigraph cannot resolve."""
+        self.link("here", ".")
+        self.applied(at("f", "f", CREATES_FIRST))
+        with mock.patch.object(main.ManagedFiles, "entry_of", lambda files, path: path):
+            self.applied(at("f", "here/f", CREATES_FIRST))
+        self.assertEqual("x", self.text("f"))
+
+    def test_when_the_destroy_of_its_other_object_fails(self):
+        self.applied(at("a", "f") + at("b", "./f", "depends_on = [local_file.a]"))
+        with failing("local_file", "delete", when=lambda attributes: attributes["filename"] == "f"):
+            self.refused("destroy")
+        self.assertEqual("x", self.text("f"))
+
+
+class AnApplyForgetsNoFile(WithLinks):
+
+    def test_whose_path_only_looks_like_another(self):
+        os.makedirs(self.path("far/deep"))
+        self.link("link", "far/deep")
+        self.applied(at("a", "link/../n.txt") + at("b", "n.txt"))
+        self.done("destroy")
+        self.assertEqual((["deep"], False), (os.listdir(self.path("far")), "n.txt" in self.names()))
+
+    def test_that_a_link_which_also_goes_leads_to(self):
+        self.link("alias", "real")
+        self.applied(at("a", "real", "depends_on = [local_file.b]") + at("b", "alias"))
+        self.done("destroy")
+        self.assertNotIn("real", self.names())
+
+    def test_that_has_a_hard_link_which_stays(self):
+        self.applied(at("a", "one"))
+        os.link(self.path("one"), self.path("two"))
+        self.applied(at("b", "two"))
+        self.assertEqual((False, "x"), ("one" in self.names(), self.text("two")))
+
+
+class ANewObjectWritesThroughALink(WithLinks):
+
+    def test_that_two_objects_name(self):
+        self.files({"kept": "old"})
+        self.link("profile", "kept")
+        self.applied(at("a", "profile") + at("b", "./profile"))
+        self.assertEqual(("kept", "x"), (os.readlink(self.path("profile")), self.text("kept")))
+
+    def test_and_keeps_the_mode_of_a_file_that_no_destroy_is_about(self):
+        self.files({"netrc": "old"})
+        os.chmod(self.path("netrc"), 0o600)
+        self.applied(at("a", "netrc") + at("b", self.path("netrc")))
+        self.assertEqual(0o600, self.mode("netrc"))
+
+
+class AReplacementGetsItsOwnPermissions(WithLinks):
+
+    def test_if_it_comes_before_the_destroy(self):
+        self.link("alias", "real")
+        for old, new in (("f", "f"), ("g", self.path("g")), ("real", "alias")):
+            self.applied(at("f", old, CREATES_FIRST))
+            self.applied(at("f", new, CREATES_FIRST, PRIVATE, content="secret"))
+            self.assertEqual(("secret", 0o600), (self.text(new), self.mode(new)), new)
+
+    def test_if_its_path_is_a_link_whose_target_everybody_can_read(self):
+        self.link("token", "kept")
+        self.applied(at("f", "token", CREATES_FIRST))
+        self.applied(at("f", "token", CREATES_FIRST, PRIVATE, content="secret"))
+        self.assertEqual(("secret", 0o600, "x"), (self.text("token"), self.mode("token"), self.text("kept")))
+
+    def test_if_an_unchanged_object_names_the_file_too(self):
+        self.applied(at("a", "f") + at("b", "f"))
+        self.applied(at("a", "f", PRIVATE) + at("b", "f"))
+        self.assertEqual(0o600, self.mode("f"))
