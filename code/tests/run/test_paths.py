@@ -4,9 +4,9 @@ from __future__ import annotations
 import os
 from unittest import mock
 
-from engine import Engine
+from engine import Engine, output
 from native import block
-from support import failing, main
+from support import failing, main, run
 
 CREATES_FIRST = block("lifecycle", "create_before_destroy = true")
 PRIVATE = 'file_permission = "0600"'
@@ -128,3 +128,59 @@ class AReplacementGetsItsOwnPermissions(WithLinks):
         self.applied(at("a", "f") + at("b", "f"))
         self.applied(at("a", "f", PRIVATE) + at("b", "f"))
         self.assertEqual(0o600, self.mode("f"))
+
+
+class InADirectoryBehindALink(WithLinks):
+    """The values are those of OpenTofu 1.11.5 and Terraform 1.15.5."""
+
+    PATHS = output("o", '"${path.cwd} ${abspath("../x")} ${file("../name.txt")}"')
+
+    def setUp(self):
+        super().setUp()
+        self.addCleanup(os.chdir, os.getcwd())
+        self.top = os.path.realpath(self.directory)
+        self.files({"envs/prod/main.tf": self.PATHS, "envs/name.txt": "right", "name.txt": "wrong"})
+        self.link("live", "envs/prod")
+
+    def ran(self, entered, *words, chdir="."):
+        """Run a command from a shell whose $PWD is a path below the top, and return what it prints."""
+        os.chdir(f"{self.top}/{entered}")
+        os.environ["PWD"] = f"{self.top}/{entered}"
+        ran = run(chdir, *words)
+        self.assertEqual(0, ran.status, ran.err)
+        return ran.out
+
+    def paths(self, entered, chdir="."):
+        self.ran(entered, "apply", chdir=chdir)
+        return self.ran(entered, "output", "-raw", "o", chdir=chdir).replace(self.top, "TOP")
+
+    def test_paths_are_spelled_as_the_shell_has_entered_it(self):
+        for entered in ("live", "live/", "envs/../live"):
+            self.assertEqual("TOP/live TOP/x right", self.paths(entered))
+
+    def test_chdir_leads_to_the_real_directory(self):
+        self.assertEqual("TOP TOP/envs/x right", self.paths("", chdir="live"))
+
+    def test_a_pwd_of_another_directory_does_not_count(self):
+        os.chdir(self.path("live"))
+        for stale in (self.top, f"{self.top}/gone", "."):
+            os.environ["PWD"] = stale
+            self.assertEqual(f"{self.top}/envs/prod", main.as_entered(""))
+
+    def test_a_fileset_above_it_keeps_its_instances(self):
+        self.files({"envs/prod/main.tf": block("terraform_data.a", 'for_each = fileset("../pages", "*")'), "envs/pages/p": ""})
+        self.ran("envs/prod", "apply")
+        self.assertIn("No changes.", self.ran("", "plan", chdir="live"))
+
+    def test_a_file_that_was_made_under_the_real_path_survives_its_replacement(self):
+        for lifecycle in ("", CREATES_FIRST):
+            self.files({"envs/prod/main.tf": at("f", "${path.cwd}/f", lifecycle)})
+            self.ran("envs/prod", "apply")
+            self.assertIn("1 added, 0 changed, 1 destroyed", self.ran("live", "apply"))
+            self.assertEqual("x", self.text("live/f"))
+
+    def test_a_local_backend_under_path_cwd_is_one_state_under_both_names(self):
+        backend = block("terraform", block('backend "local"', 'path = "${path.cwd}/s.tfstate"'))
+        self.files({"envs/prod/main.tf": backend + at("f", "f")})
+        self.ran("envs/prod", "apply")
+        self.assertIn("No changes.", self.ran("live", "plan"))
