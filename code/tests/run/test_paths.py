@@ -184,3 +184,37 @@ class InADirectoryBehindALink(WithLinks):
         self.files({"envs/prod/main.tf": backend + at("f", "f")})
         self.ran("envs/prod", "apply")
         self.assertIn("No changes.", self.ran("live", "plan"))
+
+
+class AFileWithOtherContentIsNotCalledDeleted(WithLinks):
+
+    def notes(self, *words):
+        return self.done(*words).partition("\nNote: ")[2].partition("\nResource actions")[0]
+
+    def test_if_it_was_edited_by_hand(self):
+        self.applied(at("a", "a") + at("b", "b"))
+        self.files({"a": "edited"})
+        os.unlink(self.path("b"))
+        for words in (("plan", "-out=p"), ("show", "p")):
+            self.says(self.notes(*words), """
+                Objects have changed outside of minigraph
+                  # local_file.a has changed
+                  # (its file has other content)
+                  # local_file.b has been deleted""")
+
+    def test_if_another_resource_has_written_it_nobody_else_is_blamed(self):
+        self.link("alias", "f")
+        self.applied(at("a", "f") + at("b", "alias", "depends_on = [local_file.a]", content="y"))
+        for options in ((), ("-target=local_file.a",)):
+            self.says(self.notes("plan", *options), """
+                Resources overwrite each other. Give each its own filename.
+                  # local_file.a has changed
+                  # (its file is also written by local_file.b)""")
+
+    def test_and_the_printed_plan_is_still_read(self):
+        self.applied(at("a", "f") + at("b", "f", "depends_on = [local_file.a]", content="y") + at("c", "c"))
+        self.files({"c": "edited"})
+        self.files({"plan.txt": self.done("plan", "-out=p")})
+        for plan in ("plan.txt", "p"):
+            self.assertEqual(2, self.done("why", f"-plan={plan}").count("has changed since the last apply"))
+        self.assertIn("wave 1: local_file.a, local_file.c\n", self.done("order", "-plan=plan.txt"))
