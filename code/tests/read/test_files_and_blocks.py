@@ -68,7 +68,7 @@ class JsonMistakes(Checked):
         ('{"a": 1\n"b": 2}', 2, "Invalid JSON", "','"),
         ('{"a":\n}', 1, "Invalid JSON", "A value is missing"),
         ("{'a': 1}", 1, "Invalid JSON", "JSON strings need double quotes"),
-        ("{\n// c\n}", 2, "Invalid JSON", 'JSON does not allow comments. Use a property named "//"'),
+        ("{\n// c\n}", 2, "Invalid JSON", 'JSON does not allow comments. Remove the comment'),
         ('{"a": local.x}', 1, "Invalid JSON", 'Write a reference inside a string: "${...}"'),
         *((f'{{\n"a": "${{{call}}}"\n}}', 2, "Invalid JSON", "Put a backslash before each inner quote")
           for call in ('upper("a")', 'join(",", var.a)', 'join("/", var.a)', 'f({}, "")')),
