@@ -82,7 +82,7 @@ class AnOrderThatIsNeededStays(Applied):
     def test_if_a_reference_is_cut_instead_of_the_depends_on(self):
         waiter = thing("app", "depends_on = [terraform_data.grant]")
         self.begin(thing("grant") + waiter)
-        self.assertIn("that the cloud does not need, or else a reference",
+        self.assertIn("that is not needed, or else a reference",
                       self.advice(thing("grant", "input = terraform_data.app.id") + waiter, "validate"))
         self.keeps_all(thing("grant", 'input = "app"') + waiter)
         self.assertEqual(0, self.run_main("why", "terraform_data.app", "terraform_data.grant").status)

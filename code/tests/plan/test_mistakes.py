@@ -65,8 +65,8 @@ OUTPUTS = r'''
     output "a" << value = 1; description = upper("x") >>
         ->  "description" must be a text, without references or function
     output "a" << value << x = 1 >> >>  ->  "value" is an argument, not a block
-    output "a" << value = sensitive(1) >>  ->  Set sensitive = true in the output to confirm that this is
-    output "a" << value = {a = sensitive(1)} >>  ->  Set sensitive = true in the output to confirm that this is
+    output "a" << value = sensitive(1) >>  ->  Set "sensitive" to true in the output to confirm that this is
+    output "a" << value = {a = sensitive(1)} >>  ->  Set "sensitive" to true in the output to confirm that this is
     locals << x = 1 >> output "a" << value = 1; precondition << condition = local.x == 2; error_message = "x" >> >>
         ->  Precondition failed
 '''
@@ -155,7 +155,7 @@ RESOURCES = r'''
     T a << lifecycle = null >>  ->  "lifecycle" is a block
     T a << lifecycle "x" << >> >>  ->  "x"
     T a << count << >> >>  ->  "count" is an argument, not a block
-    T a << depends_on << >> >>  ->  depends_on must be a list of addresses, such as [aws_vpc.main]
+    T a << depends_on << >> >>  ->  depends_on must be a list of addresses, such as [TYPE.NAME]
     T a << locals << >> >>  ->  An argument named "locals" is not expected here
     T a << enabled = true >>  ->  An argument named "enabled" is not expected here
     T a << id = "x" >>  ->  Remove id: only the provider sets it
@@ -170,9 +170,9 @@ RESOURCES = r'''
     T b << >> T a << lifecycle << replace_triggered_by = [1] >> >>
         ->  replace_triggered_by must be a list of addresses, such as
     T b << >> T a << lifecycle << replace_triggered_by = ["T.b"] >> >>
-        ->  replace_triggered_by takes addresses without quotes, whose
+        ->  or are count.index or each.key. Write it without quotes.
     T b << >> T a << count = 1; lifecycle << replace_triggered_by = [count.index] >> >>
-        ->  replace_triggered_by takes addresses without quotes, whose
+        ->  replace_triggered_by takes addresses whose keys are written out
     T b << count = 1 >> T a << depends_on = [T.b[0].id] >>  ->  "depends_on" takes whole resources, not attributes
     T b << count = 1 >> T a << input = T.b[0].nope >>  ->  terraform_data.b[0].nope does not exist
     T b << >> T a << input = T.b.id.x >>  ->  terraform_data.b.id.x does not exist
@@ -230,12 +230,12 @@ SETTINGS = r'''
         ->  An argument named "nope" is not expected here
 '''
 MOVES = r'''
-    moved << from = "T.a"; to = T.b >> T b << >>  ->  "from" has to name a resource or a module, without quotes and
+    moved << from = "T.a"; to = T.b >> T b << >>  ->  with keys that are written out. Write it without quotes.
     moved << from = T.a; to = module.b >>  ->  "from" and "to" have to name two modules, or two resources
-    moved << from = 1; to = T.b >>  ->  "from" has to name a resource or a module, without quotes and
-    moved << from = T.a.id; to = T.b >>  ->  "from" has to name a resource or a module, without quotes and
+    moved << from = 1; to = T.b >>  ->  "from" has to name a resource or a module, as in TYPE.NAME
+    moved << from = T.a.id; to = T.b >>  ->  "from" has to name a resource or a module, as in TYPE.NAME
     removed << from = T.a[0] >>  ->  "from" has to name a resource or a module, without a key
-    removed << from = "T.a" >>  ->  "from" has to name a resource or a module, without quotes and
+    removed << from = "T.a" >>  ->  with keys that are written out. Write it without quotes.
     removed << from = T.a; lifecycle << destroy = "x" >> >>  ->  Set destroy to true or false
     removed << from = T.a; lifecycle << prevent_destroy = true >> >>
         ->  An argument named "prevent_destroy" is not expected here
@@ -460,7 +460,9 @@ class ASlipOfALearnerIsShownWhereItIs(Engine):
         for wrong, right in (("time_slep", "time_sleep"), ("randompet", "random_pet"), ("aws_s3_buket", "aws_s3_bucket")):
             self.root(f'output "o" {{ value = {right}.a.id }}\nresource "{wrong}" "a" {{}}\n')
             told = " ".join(self.refused("validate").split())
-            self.assertIn(f'The type "{wrong}" at main.tf:2 looks misspelled. Change it to "{right}".', told)
+            self.assertEqual(1, told.count("Error:"), told)
+            self.assertRegex(told, f'The type "{wrong}" at main.tf:2 looks misspelled. Change it to "{right}".'
+                                   f'|main.tf line 2: .* no type "{wrong}". Did you mean "{right}"')
 
     def test_plan_suggests_the_type_and_no_other_tool(self):
         self.root('resource "local_fiel" "a" {}')

@@ -139,8 +139,8 @@ class BreakingItOnPurpose(Lesson):
             "terraform_data.c needs terraform_data.b: input = terraform_data.b.output (main.tf.json:5)\n"
             "terraform_data.b needs terraform_data.a: input = terraform_data.a.output (main.tf.json:4)\n\n"
             "No order exists: each of these needs the next one first. To break the cycle,\n"
-            "let both sides read a common local value, or split a resource in two, such as\n"
-            "a security group and its rules. Adding a depends_on cannot help.\n")
+            "let both sides read a common local value, or split a resource in two. Adding\n"
+            "a depends_on cannot help.\n")
         for command in ("validate", "order", "graph", "plan", "apply"):
             ran = self.run_main(command)
             self.assertEqual((1, "", error), (ran.status, ran.out, ran.err), command)
