@@ -6,6 +6,10 @@
 #
 # Both have to name the same resources, data sources included, with the same reduced edges between
 # them; a loop that one refuses, the other refuses too, with the same members. Nothing is written.
+# minigraph's graph counts as it is printed, and this script reduces the tool's. It imports nothing
+# from main.py, because a fault there would then hit both sides alike.
+# A block that is deleted or renamed, and not yet applied, is no difference.
+# One difference is known: OpenTofu 1.11 draws no edge for a reference in an import block.
 # A fixture that needs a cloud's provider is skipped, as that would be a large download.
 # Exit status: 0 all the same (or no tool to compare with), 1 any difference, or nothing compared.
 set -u
@@ -28,31 +32,74 @@ from collections import Counter
 from pathlib import Path
 
 TOOL, MINIGRAPH, *DIRECTORIES = sys.argv[1:]
+TOOL_NAME = Path(TOOL).name
 BUILD = tempfile.TemporaryDirectory()  # Compiling takes longer than any graph, so it is done once.
 COMPILED = py_compile.compile(MINIGRAPH, f"{BUILD.name}/main.pyc", doraise=True)
-sys.path[:0] = BUILD.name, str(Path(MINIGRAPH).parent / "tests")
-import main
 
 if not DIRECTORIES:  # Your own stacks may need your variables and credentials.
+    sys.path.insert(0, str(Path(MINIGRAPH).parent / "tests"))
     import plain_shell
     plain_shell.hide_settings()
 
-NAME = r'"((?:[^"\\]|\\.)*)"'
+QUOTED = r'"((?:[^"\\]|\\.)*)"'
+KEY = rf"\[(\d+|{QUOTED})\]"
+WORD = r"[^.\s\[]+"
+NO_TYPE = r"(?!(check|local|module|output|provider|var)\.)"
+RESOURCE = rf"(module\.{WORD}\.)*(data\.|ephemeral\.)?{NO_TYPE}{WORD}\.{WORD}"
+ONLY_IN_STATE = r" \((orphan|deposed \w+)\)$"
+CONFIGURATION = re.compile(r"[^.].*\.(tf|tofu)(\.json)?")
+CLOUD_TYPE = re.compile(r'"(aws|azurerm|google)_\w+"')
 NO_INIT = re.compile(r"\b(tofu|terraform) (init|get)\b")
 
 
-def resources(dot):
-    """Return the resources in a graph and their needs; all that lies between them is looked through."""
-    deps = {}
-    for line in dot.splitlines():
-        found = re.match(rf"\s*{NAME}(?: -> {NAME})?", line)
-        if found:
-            names = [re.sub(r"^\[root\] | \(expand\)$|\\", "", name) for name in found.groups() if name]
-            deps.setdefault(names[0], set()).update(names[1:])
-            deps.setdefault(names[-1], set())
-    kept = [name for name in deps if re.fullmatch(r"(module\.[^.]+\.)*(data\.|ephemeral\.)?(?!check\.)[\w-]+\.[\w-]+", name)
-            and main.is_resource(name)]
-    return main.transitive_reduction(main.contract(deps, kept))
+def drawn(dot):
+    """Return each node of a graph in DOT, with the nodes that its arrows point at."""
+    graph = {}
+    for node, need in re.findall(rf"^\s*{QUOTED}(?: -> {QUOTED})?", dot, re.MULTILINE):
+        needs = graph.setdefault(plain_name(node), set())
+        if need:
+            needs.add(plain_name(need))
+            graph.setdefault(plain_name(need), set())
+    return graph
+
+
+def plain_name(name):
+    """Return a name in DOT without its escapes, and without the tool's "[root]" and "(expand)"."""
+    unescaped = re.sub(r"\\(.)", r"\1", name)
+    return re.sub(r"^\[root\] | \(expand\)$", "", unescaped)
+
+
+def reached(graph, starts, ends=()):
+    """Return the nodes that arrows lead to from ``starts``. No path goes on behind one of ``ends``."""
+    seen = set()
+    pending = list(starts)
+    while pending:
+        new = graph[pending.pop()] - seen
+        seen |= new
+        pending += [node for node in new if node not in ends]
+    return seen
+
+
+def between_resources(graph):
+    """Return the graph of the configured resources. A path through other nodes becomes one edge."""
+    resources = {node for node in graph if re.fullmatch(RESOURCE, node)}
+    return {node: reached(graph, [node], ends=resources) & resources for node in resources}
+
+
+def reduced(graph):
+    """Return a graph without the edges that a longer path implies."""
+    return {node: needs - reached(graph, needs) for node, needs in graph.items()}
+
+
+def blocks_in_state(graph):
+    """Return the blocks of the tool's orphans and deposed objects: "a.b[0] (orphan)" is of a.b."""
+    objects = [node for node in graph if re.search(ONLY_IN_STATE, node)]
+    return {re.sub(f"{KEY}|{ONLY_IN_STATE}", "", node) for node in objects}
+
+
+def nodes_and_edges(graph):
+    """Return what a graph says, as a set of "a" and "a -> b"."""
+    return {*graph, *(f"{node} -> {need}" for node in graph for need in graph[node])}
 
 
 def refused(text):
@@ -68,41 +115,70 @@ def said(*command):
     return done.returncode, done.stdout, done.stderr
 
 
+def judged(summary, ours, theirs):
+    """Return the verdict on two sets, and a line for each member that only one of them has."""
+    facts = [summary]
+    facts += [f"only in minigraph: {item}" for item in sorted(ours - theirs)]
+    facts += [f"only in {TOOL_NAME}: {item}" for item in sorted(theirs - ours)]
+    return "same" if ours == theirs else "differs", facts
+
+
+def compared_graphs(our_dot, their_dot):
+    """Compare minigraph's graph, as it is, with the reduced graph of the tool's resources."""
+    ours, whole = drawn(our_dot), drawn(their_dot)
+    if any(" triggered by " in node for node in whole):
+        return "skipped", [f"it has actions, and the graph of {TOOL_NAME} does not show when they run"]
+    theirs = reduced(between_resources(whole))
+    # minigraph may draw a block that only the state has, without edges. It need not, because
+    # nothing runs for a deleted data source, and it cannot read a remote state.
+    for block in blocks_in_state(whole) & ours.keys():
+        theirs.setdefault(block, set())
+    if not ours and not theirs:
+        return "skipped", ["it has no resources"]
+    edges = sum(map(len, ours.values()))
+    return judged(f"{len(ours)} resources, {edges} edges", nodes_and_edges(ours), nodes_and_edges(theirs))
+
+
+def compared_refusals(our_complaint, their_complaint):
+    """Compare the loops for which both refuse a directory."""
+    ours, theirs = refused(our_complaint), refused(their_complaint)
+    if not ours and not theirs:
+        return "differs", ["both refuse it, but not for a loop:", their_complaint.strip(), our_complaint.strip()]
+    return judged(f"both refuse: a loop of {', '.join(sorted(ours or theirs))}", ours, theirs)
+
+
+def configuration_files(directory, pattern="*"):
+    """Return the files of configuration among those that match a pattern."""
+    return [path for path in Path(directory).glob(pattern) if CONFIGURATION.fullmatch(path.name) and path.is_file()]
+
+
 def compared(directory):
     """Return "same", "differs" or "skipped", and what there is to say."""
     if not Path(directory).is_dir():
         return "differs", ["there is no such directory"]
-    if not main.configuration_files(directory):
+    if not configuration_files(directory):
         return "skipped", ["it holds no configuration"]
-    our_failure, ours, our_complaint = said(sys.executable, COMPILED, f"-chdir={directory}", "graph")
-    failed, theirs, complaint = said(TOOL, f"-chdir={directory}", "graph", "-type=plan")
-    if failed and NO_INIT.search(complaint):
+    we_fail, our_dot, our_complaint = said(sys.executable, COMPILED, f"-chdir={directory}", "graph")
+    they_fail, their_dot, their_complaint = said(TOOL, f"-chdir={directory}", "graph", "-type=plan", "-no-color")
+    if they_fail and NO_INIT.search(their_complaint):
         return "skipped", ["it needs `init` first"]
-    if bool(failed) != bool(our_failure):
-        return "differs", ["only one refuses it:", (complaint if failed else our_complaint).strip()]
-    if failed:
-        one, two = refused(our_complaint), refused(complaint)
-        if not one and not two:
-            return "differs", ["both refuse it, but not for a loop:", complaint.strip(), our_complaint.strip()]
-        facts = [f"both refuse: a loop of {', '.join(sorted(one))}"]
-    else:
-        one, two = ({*graph, *(f"{node} -> {need}" for node in graph for need in graph[node])}
-                    for graph in (resources(ours), resources(theirs)))
-        if not one and not two:
-            return "skipped", ["it has no resources"]
-        edges = sum(" -> " in item for item in one)
-        facts = [f"{len(one) - edges} resources, {edges} edges"]
-    facts += [f"only in minigraph: {item}" for item in sorted(one - two)]
-    facts += [f"only in the tool: {item}" for item in sorted(two - one)]
-    return "same" if one == two else "differs", facts
+    if we_fail and they_fail:
+        return compared_refusals(our_complaint, their_complaint)
+    if we_fail:
+        return "differs", ["only minigraph refuses it:", our_complaint.strip()]
+    if they_fail:
+        return "differs", [f"only {TOOL_NAME} refuses it:", their_complaint.strip()]
+    return compared_graphs(our_dot, their_dot)
 
 
 def compared_copy(fixture):
     """Compare a fixture in a scratch copy, on which `init` has run."""
-    graph = main.resource_graph(main.config_graph(main.load_config(fixture))[0])
-    others = {node.split(".")[-2].partition("_")[0] for node in graph} - {"terraform", "local", "random", "time"}
-    if others:
-        return "skipped", [f"it needs the provider {min(others)}"]
+    if not configuration_files(fixture):
+        return "skipped", ["it holds no configuration"]
+    for path in configuration_files(fixture, "**/*"):
+        cloud = CLOUD_TYPE.search(path.read_text(encoding="utf-8"))
+        if cloud:
+            return "skipped", [f"it needs the provider {cloud[1]}"]
     with tempfile.TemporaryDirectory() as scratch:
         copy = shutil.copytree(fixture, f"{scratch}/copy")
         failed, _, complaint = said(TOOL, f"-chdir={copy}", "init", "-input=false", "-no-color")
