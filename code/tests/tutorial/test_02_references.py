@@ -12,7 +12,7 @@ class Templates(unittest.TestCase):
 
     def test_a_string_is_split_into_literal_text_and_references(self):
         self.assertEqual([("lit", "release="), ("ref", "random_pet.name.id"), ("lit", "!")],
-                         main.template_parts("release=${random_pet.name.id}!"))
+                         main.template_parts("release=${ random_pet.name.id }!"))
 
     def test_a_doubled_dollar_sign_makes_literal_text_and_no_reference(self):
         self.assertEqual([("lit", "echo ${HOME}")], main.template_parts("echo $${HOME}"))
@@ -47,3 +47,11 @@ class Edges(InStack):
     def test_a_reference_to_an_undeclared_resource_is_refused(self):
         self.stack({"terraform_data": {"release": {"input": "${random_pet.name.id}"}}})
         self.assertIn("undeclared random_pet.name", self.refused("validate"))
+
+    def test_an_undeclared_resource_in_depends_on_is_refused(self):
+        self.stack({"terraform_data": {"release": {"depends_on": ["random_pet.name"]}}})
+        self.assertIn("undeclared random_pet.name", self.refused("validate"))
+
+    def test_a_reference_to_an_attribute_that_the_resource_type_does_not_have_is_refused(self):
+        self.stack({"random_pet": {"name": {}}, "terraform_data": {"release": {"input": "${random_pet.name.color}"}}})
+        self.assertIn("Error: Unsupported attribute", self.refused("validate"))

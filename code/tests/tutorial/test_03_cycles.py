@@ -9,7 +9,7 @@ from lesson import InStack, deps, main
 class Cycles(InStack):
 
     def test_a_cycle_is_named_as_a_path_and_a_node_that_merely_needs_it_is_left_out(self):
-        self.assertEqual(["a", "c", "b", "a"], main.find_cycle(deps("a>c, b>a, c>b, d>a")))
+        self.assertEqual(["b", "d", "c", "b"], main.find_cycle(deps("a>b, b>d, c>b, d>c")))  # the search starts at a
 
     def test_two_paths_to_the_same_node_are_not_a_cycle(self):
         self.assertIsNone(main.find_cycle(deps("a>b c, b>c")))

@@ -4,7 +4,7 @@ Read next, in outputs/docs/source.md: waves(), critical_path() and transitive_re
 """
 import unittest
 
-from lesson import deps, main
+from lesson import Lesson, deps, main
 
 
 class Waves(unittest.TestCase):
@@ -15,6 +15,9 @@ class Waves(unittest.TestCase):
     def test_the_nodes_of_one_wave_are_listed_in_alphabetical_order(self):
         self.assertEqual([["a", "b", "c", "d"]], main.waves(deps("d, b, c, a")))
 
+    def test_a_graph_with_a_cycle_has_no_waves(self):
+        self.assertRaises(main.CycleError, main.waves, deps("a>b, b>a, c"))
+
     def test_the_critical_path_is_the_longest_chain_in_the_order_in_which_it_runs(self):
         self.assertEqual(["d", "c", "b", "a"], main.critical_path(deps("a>b e, b>c, c>d, e>d")))
 
@@ -22,7 +25,7 @@ class Waves(unittest.TestCase):
 class Pictures(unittest.TestCase):
 
     def test_the_transitive_reduction_drops_an_edge_that_a_longer_path_implies(self):
-        self.assertEqual(deps("a>b, b>c"), main.transitive_reduction(deps("a>b c, b>c")))
+        self.assertEqual(deps("a>b, b>c, c>d"), main.transitive_reduction(deps("a>b d, b>c, c>d")))
 
     def test_the_transitive_reduction_keeps_both_sides_of_a_diamond(self):
         self.assertEqual(deps("a>b c, b>d, c>d"), main.transitive_reduction(deps("a>b c d, b>d, c>d")))
@@ -31,3 +34,31 @@ class Pictures(unittest.TestCase):
         dot = main.render_dot(deps("server>image policy"), explicit={("server", "policy")})
         self.assertEqual(['  "server" -> "image";', '  "server" -> "policy" [style = "dashed"];'],
                          [line for line in dot.splitlines() if "->" in line])
+
+    def test_a_node_without_edges_is_drawn_too(self):
+        self.assertIn('  "alone" [label="alone"];', main.render_dot(deps("alone")))
+
+
+class TheGraphCommand(Lesson):
+
+    def test_an_edge_that_a_longer_path_implies_is_drawn_only_with_full(self):
+        self.stack({"terraform_data": {"a": {"input": "${terraform_data.b.id} ${terraform_data.c.id}"},
+                                       "b": {"input": "${terraform_data.c.id}"}, "c": {}}})
+        self.assertNotIn('"terraform_data.a" -> "terraform_data.c"', self.done("graph"))
+        self.assertIn('"terraform_data.a" -> "terraform_data.c"', self.done("graph", "-full"))
+
+    def test_the_picture_of_a_destroy_has_its_arrows_reversed(self):
+        self.stack({"terraform_data": {"subnet": {}, "server": {"input": "${terraform_data.subnet.id}"}}})
+        self.assertIn('"terraform_data.subnet (destroy)" -> "terraform_data.server (destroy)"',
+                      self.done("graph", "-type=plan-destroy"))
+
+    def test_draw_cycles_draws_the_edges_of_a_cycle_in_red_and_still_fails(self):
+        self.copy("cycle")
+        ran = self.run_main("graph", "-draw-cycles")
+        self.assertEqual(1, ran.status)
+        self.assertEqual([
+            '  "terraform_data.a" -> "terraform_data.c" [color = "red", penwidth = "2.0"];',
+            '  "terraform_data.b" -> "terraform_data.a" [color = "red", penwidth = "2.0"];',
+            '  "terraform_data.c" -> "terraform_data.b" [color = "red", penwidth = "2.0"];',
+            '  "terraform_data.d" -> "terraform_data.a";',
+        ], [line for line in ran.out.splitlines() if "->" in line])

@@ -3,7 +3,19 @@
 Read next, in outputs/docs/source.md: with_unknown_computed(), joined_text(), plan_resource(), plan_object(),
 plan_block(), plan_nodes() and make_plan().
 """
-from lesson import Lesson
+from lesson import Lesson, main
+
+
+class Schemas(Lesson):
+    """Each resource type has a schema, which tells the plan what it cannot see in the configuration."""
+
+    def test_an_argument_that_is_left_out_gets_its_default(self):
+        self.stack({"random_pet": {"name": {}}})
+        self.assertEqual("2", self.argument("random_pet.name", "length"))
+
+    def test_the_schema_names_the_arguments_whose_change_forces_a_replacement(self):
+        self.assertEqual({"length", "separator", "prefix", "keepers"}, main.SCHEMAS["random_pet"].force_new)
+        self.assertEqual({"triggers"}, main.SCHEMAS["time_sleep"].force_new)  # a duration changes in place
 
 
 class UnknownValues(Lesson):
@@ -27,6 +39,12 @@ class UnknownValues(Lesson):
         self.stack({"random_pet": {"name": {}},
                     "terraform_data": {"greeting": {"input": "Hello", "depends_on": ["random_pet.name"]}}})
         self.assertEqual('"Hello"', self.argument("terraform_data.greeting", "input"))
+
+    def test_an_update_in_place_keeps_the_id_so_that_what_reads_it_does_not_change(self):
+        self.stack({"terraform_data": {"subnet": {"input": "small"}, "server": {"input": "${terraform_data.subnet.id}"}}})
+        self.done("apply")
+        self.edit("small", "large")
+        self.assertEqual(["terraform_data.subnet will be updated in-place"], self.planned())
 
     def test_one_replacement_cascades_as_far_as_its_unknown_values_flow(self):
         self.stack({

@@ -61,3 +61,28 @@ class Steps(Lesson):
             ran = self.run_main("order", "-type=apply")
         self.assertIn("terraform_data.subnet (destroy) does not wait for terraform_data.server (destroy):"
                       " that would close a cycle.", unwrapped(ran.out + ran.err))
+
+
+class WhatTheStateRecords(Lesson):
+    """A resource that is removed from the configuration has only the state to order its destroy."""
+
+    def recorded(self, key):
+        """Apply, and return one field of each object in the state, by the name of its resource."""
+        self.done("apply")
+        return {each["name"]: each["instances"][0].get(key) for each in self.state()["resources"]}
+
+    def test_the_dependencies_of_a_resource_are_the_resources_behind_its_local_values(self):
+        self.stack({"terraform_data": {"subnet": {}, "server": {"input": "${local.subnet}"}}},
+                   locals={"subnet": "${terraform_data.subnet.id}"})
+        self.assertEqual(["terraform_data.subnet"], self.recorded("dependencies")["server"])
+
+    def test_create_before_destroy_spreads_to_all_that_a_resource_needs_and_not_to_what_needs_it(self):
+        self.stack({"terraform_data": {
+            "network": {"triggers_replace": "v1"},
+            "subnet": {"input": "${terraform_data.network.id}"},
+            "server": {"input": "${terraform_data.subnet.id}", "lifecycle": {"create_before_destroy": True}},
+            "alarm": {"input": "${terraform_data.server.id}"}}})
+        self.assertEqual({"network": True, "subnet": True, "server": True, "alarm": None},
+                         self.recorded("create_before_destroy"))
+        self.edit("v1", "v2")
+        self.assertIn('+/- resource "terraform_data" "network"', self.done("plan"))

@@ -6,8 +6,9 @@ Apply.finish() and RandomPet.create().
 """
 import threading
 import unittest
+from unittest import mock
 
-from lesson import PATIENCE, deps, main
+from lesson import PATIENCE, Lesson, deps, main, started
 
 
 class Order(unittest.TestCase):
@@ -21,9 +22,9 @@ class Order(unittest.TestCase):
         def visit(node):
             if node == "b":
                 raise RuntimeError("b broke")
-        result = main.walk(deps("a>b, b>c, x>c, y"), visit)
+        result = main.walk(deps("top>a, a>b, b>c, x>c, y"), visit)
         self.assertEqual({"b": "b broke"}, {node: str(error) for node, error in result.failed.items()})
-        self.assertEqual({"a": "b"}, result.skipped)  # a is skipped because of b
+        self.assertEqual({"a": "b", "top": "b"}, result.skipped)  # both are skipped because of b
         self.assertEqual((["c", "x", "y"], []), (sorted(result.completed), result.unstarted))
 
 
@@ -44,3 +45,21 @@ class Parallelism(unittest.TestCase):
         barrier = threading.Barrier(2, timeout=PATIENCE)  # b, of wave 2, meets slow, of wave 1
         result = main.walk(deps("b>a, slow"), lambda node: node == "a" or barrier.wait(), parallelism=2)
         self.assertEqual({}, result.failed)
+
+
+class TheApplyCommand(Lesson):
+    """started() lists the steps of a log in the order in which they began."""
+
+    def test_ten_steps_start_before_the_first_ends_unless_parallelism_gives_another_number(self):
+        self.stack({"time_sleep": {name: {"create_duration": "1s"} for name in "abcdefghijkl"}})
+        for options, workers in (([], 10), (["-parallelism=3"], 3)):
+            until_the_first_end = self.done("apply", *options).partition("Creation complete")[0]
+            self.assertEqual(workers, len(started(until_the_first_end)))
+            self.done("destroy")
+
+    def test_a_step_calls_its_provider_between_two_lines_of_the_log(self):
+        self.stack({"time_sleep": {"nap": {"create_duration": "5s"}}})
+        with mock.patch.object(main.Stop, "sleep") as sleep:  # so no time passes
+            log = self.done("apply")
+        sleep.assert_called_once_with(5)
+        self.assertRegex(log, r"time_sleep.nap: Creating\.\.\.\ntime_sleep.nap: Creation complete after 0s \[id=.+\]\n")
