@@ -96,6 +96,12 @@ class TwinsAmongTfvarsFiles(Changing):
             self.begin(twins)
             self.assertIn(self.status(self.values(twins[0], tag="")), (2, 3), twins)
 
+    def test_nor_is_a_value_that_one_of_them_copies_from_the_other(self):
+        for first, second in (self.TWINS[0], self.TWINS[0][::-1], self.TWINS[1]):
+            self.setUp()
+            self.commit({"main.tf": self.CODE, **self.values(first, name="same"), **self.values(second, tag="")})
+            self.assertIn(self.status(self.values(second, tag="", name="same")), (2, 3), second)
+
     def test_nor_is_an_edit_hidden_by_a_backup_that_is_made_for_it(self):
         self.begin(["prod.tfvars"])
         self.assertIn(self.status({**self.values("prod_.tfvars", name="same"), **self.values("prod.tfvars", name="other")}),
