@@ -200,3 +200,24 @@ class Databricks(Platform):
         self.verdicts("""
             databricks_cluster; num_workers = «2¦4»  ->  risk
             databricks_pipeline  ->  fail""", source="acme/databricks")
+
+
+class AProviderThatMovesIsNoticed(Specs):
+
+    SETTINGS = (("databricks", "workspace_id", "databricks_mlflow_experiment"),
+                ("databricks", "azure_workspace_resource_id", "databricks_pipeline"),
+                ("confluent", "kafka_id", "confluent_kafka_topic"), ("confluent", "schema_registry_id", "confluent_schema"))
+
+    def verdicts(self, line):
+        sources = {"databricks": "databricks/databricks", "confluent": "confluentinc/confluent"}
+        needs = block("required_providers", *(f'{name} = {{ source = "{sources[name]}" }}' for name in sources))
+        return {self.answer({"main.tf": block("terraform", needs)
+                             + block(f'provider "{name}"', line.replace("SETTING", setting)) + block(f"{kind}.a")})["verdict"]
+                for name, setting, kind in self.SETTINGS}
+
+    def test_another_workspace_or_cluster_is_a_risk(self):
+        self.assertEqual({"risk"}, self.verdicts('SETTING = "«1¦2»"'))
+
+    def test_a_block_that_only_gains_or_loses_such_a_setting_passes(self):
+        for line in ('«¦SETTING = "1"»', '«SETTING = "1"¦»'):
+            self.assertEqual({"pass"}, self.verdicts(line))
