@@ -183,6 +183,16 @@ class Databricks(Platform):
             - databricks_secret; string_value = "a"  ->  pass
             - databricks_secret; string_value = "a"; lifecycle { ignore_changes = [string_value] }  ->  fail""")
 
+    def test_a_view_and_an_external_volume_store_nothing(self):
+        self.verdicts("""
+            - databricks_sql_table; table_type = "VIEW"  ->  pass
+            - databricks_sql_table; table_type = "MANAGED"  ->  fail
+            databricks_sql_table; table_type = "«MANAGED¦VIEW»"  ->  risk
+            - databricks_volume; volume_type = "EXTERNAL"  ->  pass
+            databricks_volume; volume_type = "EXTERNAL"; name = "«a¦b»"  ->  pass
+            - databricks_volume; volume_type = "MANAGED"  ->  fail
+            databricks_volume; volume_type = "«MANAGED¦EXTERNAL»"  ->  risk""")
+
     def test_a_column_that_goes_is_named(self):
         found = self.report('databricks_sql_table; column { name = "a" }; «column { name = "b" }¦»')
         self.assertIn('drops column "b"', " ".join(each["reason"] for each in found["not_compared"]))
