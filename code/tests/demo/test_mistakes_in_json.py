@@ -109,6 +109,24 @@ class ABlockAtTheWrongLevel(InTheDemo):
         for arguments in ('"length": 2', '"length": 2, "prefix": "a", "keepers": {"a": "b"}'):
             self.follow(DEMO.replace(f'"name": {PET}', arguments), 5, 'If "length" is an argument, a level is missing above it.')
 
+    def test_a_variable_or_an_output_without_its_argument_is_told_that(self):
+        for kind, written in (("variable", '"n": 3'), ("output", '"n": 3'), ("output", '"value": 3')):
+            block = f'"{kind}": {{{written}}}'
+            self.paste(at_top(block), block, r"Write \{(.*)\}\.", VALUE="3")
+
+    def test_a_type_and_a_name_in_one_key_are_told_their_levels(self):
+        block = '"random_pet.other": {"length": 3}'
+        self.paste(in_resource(block), block, r"Write (.*)\.", **{"...": '"length": 3'})
+
+    def test_a_lifecycle_beside_the_resources_is_told_to_move_into_one(self):
+        self.follow(DEMO.replace('"warm_d": {', '"lifecycle": {"prevent_destroy": true},\n"warm_d": {'), 34,
+                    "Move it inside one of them.",
+                    DEMO.replace('"warm_d": {', '"warm_d": {"lifecycle": {"prevent_destroy": true}, '))
+
+    def test_a_local_value_in_the_form_of_an_output_is_told_the_difference(self):
+        write(self.directory, "main.tf.json", DEMO.replace('"${path.module}/out"', '{"value": "out"}'))
+        self.assertIn('a local value is declared without "value"', unwrapped(self.refused("validate")))
+
     def test_a_misspelled_word_at_the_top_is_one_error(self):
         variables = at_top('"variables": {"n": {"default": 2}}').replace(PET, '{"length": "${var.n}"}')
         self.paste(variables, '"variables"', r'mean (".*")\?')
@@ -247,6 +265,19 @@ class AMistakeInANameHasAWayOut(InTheDemo):
         self.follow(DEMO.replace("${local.out_dir}/v1", "${out_dir}/v1"), 21, "Did you mean local.out_dir?")
         self.follow(DEMO.replace('"time_sleep.warm_a"', '"warm_a"'), 18, "Did you mean time_sleep.warm_a?")
         self.follow(DEMO.replace("${random_pet.name.id}", "${name}"), 8, "Did you mean random_pet.name.id?")
+
+    def test_an_address_without_its_type_or_its_name_is_told_the_whole(self):
+        self.paste(DEMO.replace("random_pet.name.id", "name.id"), "name.id", r"Did you mean (.*)\?")
+        self.paste(DEMO.replace("random_pet.name.id", "random_pet.id"), "random_pet.id", r"as in (.*)\.", NAME="name")
+
+    def test_each_beside_count_is_told_its_counterpart(self):
+        for wrong, repetition in (("each.key", '"count": 1'), ("count.index", '"for_each": {"a": 1}')):
+            text = in_resource(f'"terraform_data": {{"n": {{{repetition}, "input": "${{{wrong}}}"}}}}')
+            self.paste(text, wrong, r"write (.*)\.")
+
+    def test_main_json_is_told_its_extension(self):
+        write(self.directory, "main.json", DEMO)
+        self.assertIn("rename it to main.tf.json", unwrapped(self.refused("plan")))
 
     def test_a_variable_of_a_shell_is_told_its_escape(self):
         self.paste(DEMO.replace("versioned\\n", "cd ${HOME}"), "${HOME}", r'write "(.*)"\.')
