@@ -150,7 +150,8 @@ Removed, so these stay behind until somebody destroys them:
   1 object in gone
 
 If this is intended:
-  Accept a risk only if a real plan loses nothing that you need.
+  Accept a risk only if a real plan loses nothing that you need, and creates
+    nothing that already exists.
   Add this to .minigraph.hcl, and put your reason in place of REASON:
   # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v5 REASON
 

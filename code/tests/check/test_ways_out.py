@@ -163,7 +163,8 @@ class TheRowForADestroyedType(Following):
 
     def test_pasted_as_it_is_it_is_refused_until_the_team_has_chosen(self):
         answer = self.change({"main.tf": BACKEND + f"«{block('acme_dataset.a')}¦»"})
-        self.assertRegex(answer["not_compared"][0]["fix"], "^If a real plan loses nothing that you need, accept the risk")
+        self.assertRegex(answer["not_compared"][0]["fix"],
+                         "^If a real plan loses nothing that you need, and creates nothing that already exists, accept the risk")
         paste(Path(self.directory), [each for each in answer["not_compared"][0]["paste"] if not each["accepts"]])
         self.assertIn("is still to be filled in", self.run_main("review", "-since=HEAD").err)
 
