@@ -101,3 +101,96 @@ class ANameThatSeveralResourcesShare(Explaining):
 
     def test_a_topic_that_is_not_in_the_files_is_no_bucket(self):
         self.assertEqual([], self.blamed("projects/p/topics/order-events", "google_storage_bucket"))
+
+
+class AzureNamesTheGroupInWhichItHasLooked(Explaining):
+    STACK = (block("azurerm_resource_group.g", 'name = "rg-shop"') + block("azurerm_virtual_network.n", 'name = "net-shop"')
+             + block("azurerm_subnet.s", 'resource_group_name = "rg-shop"', 'virtual_network_name = "net-shop"'))
+
+    def blamed(self, error):
+        told = self.told(self.STACK, f"creating Subnet: {error}\n  with azurerm_subnet.s,")
+        return [each for each in ("azurerm_resource_group.g", "azurerm_virtual_network.n") if f"{each}.name" in told]
+
+    def test_so_what_is_missing_there_is_blamed(self):
+        self.assertEqual(["azurerm_virtual_network.n"], self.blamed(
+            "The Resource 'Microsoft.Network/virtualNetworks/net-shop' under resource group 'rg-shop' was not found."))
+
+    def test_a_missing_group_has_other_words(self):
+        self.assertEqual(["azurerm_resource_group.g"], self.blamed("Resource group 'rg-shop' could not be found."))
+
+
+class AnObjectThatIsStillBeingProvisioned(Explaining):
+
+    def test_means_busy_if_it_is_in_the_way_of_this_one(self):
+        for error, is_busy in (("Cannot update link 'a' as it is still being provisioned.", True),
+                               ("another link is still being provisioned", True),
+                               ("timeout: the link is still being provisioned", False)):
+            told = self.told(block("x_link.a", "count = 2"), f"creating link: {error}\n  with x_link.a[0],")
+            self.assertEqual(is_busy, "parallelism" in told, told)
+
+
+class AUserThatTheLogShowsDestroyed(Explaining):
+    STACK = block("x_firewall.f") + block("x_server.s", "firewall = x_firewall.f.id")
+    LOG = ("x_server.s: Destroying... [id=1]\nx_server.s: Destruction complete after 1s\n"
+           "x_firewall.f: Destroying... [id=2]\nError: firewall 2 is still in use\n")
+
+    def test_is_called_destroyed_and_the_command_may_work_later(self):
+        self.assertIn("This run has destroyed x_server.s already. If the cloud is only slow to notice that, the same command",
+                      self.told(self.STACK, "", **{"error.txt": self.LOG}))
+
+    def test_but_waiting_is_not_advised_while_another_user_is_there(self):
+        told = self.told(self.STACK + block("x_server.t", "firewall = x_firewall.f.id"), "", **{"error.txt": self.LOG})
+        self.assertEqual((True, False), ("has destroyed x_server.s already" in told, "a little later" in told))
+
+
+class AnEverydayErrorGetsOneStepWithItsCondition(Explaining):
+
+    def test_a_secret_that_is_scheduled_for_deletion_is_restored_before_an_import(self):
+        error = "creating Secret: a secret with this name is already scheduled for deletion.\n  with aws_secretsmanager_secret.a,"
+        self.assertIn("restore it there, and then import it", self.told(block("aws_secretsmanager_secret.a"), error))
+
+    def test_prevent_destroy_in_a_deliberate_destroy(self):
+        stack = block("terraform_data.a", block("lifecycle", "prevent_destroy = true"))
+        self.root(stack)
+        self.done("apply")
+        told = self.told(stack, "", **{"error.txt": self.refused("destroy")})
+        self.assertRegex(told, "To keep it, undo .* Only if you mean to lose it, set prevent_destroy to false")
+        self.assertNotIn("For guesses", told)
+        self.root(stack.replace("true", "false"))
+        self.assertIn("1 destroyed", self.done("destroy"))
+
+    def test_a_moved_object_that_still_exists(self):
+        self.root(block("terraform_data.a"))
+        self.done("apply")
+        move = block("moved", "from = terraform_data.a", "to = terraform_data.b")
+        self.assertIn("If the object is to move, declare it only at the new address",
+                      self.told(block("terraform_data.a") + move, "Moved object still exists"))
+        for repaired in (block("terraform_data.b") + move, block("terraform_data.a")):
+            self.root(repaired)
+            self.assertNotIn("destroyed", self.done("plan"))
+
+    def test_a_held_state_lock(self):
+        self.assertRegex(self.told(block("x_y.a"), "Error acquiring the state lock"),
+                         "Wait for that run, .* Only if you are sure that it has ended, .*force-unlock")
+
+
+class ALateReadInAPlanOfTerraform013(Explaining):
+
+    def test_is_traced_to_its_depends_on(self):
+        self.files({"main.tf": block("x_queue.q", "delay = 5") + block("data.x_zone.z", 'name = "a"', "depends_on = [x_queue.q]"),
+                    "plan.txt": """
+  # data.x_zone.z will be read during apply
+  # (config refers to values not yet known)
+ <= data "x_zone" "z"  {
+      + id   = (known after apply)
+      + name = "a"
+    }
+
+  # x_queue.q will be updated in-place
+  ~ resource "x_queue" "q" {
+      ~ delay = 0 -> 5
+    }
+
+Plan: 0 to add, 1 to change, 0 to destroy.
+"""})
+        self.assertIn("depends_on", self.done("why", "data.x_zone.z", "-plan=plan.txt"))
