@@ -55,7 +55,66 @@ class ARemovedBlock(Following):
     def test_the_advice_names_a_deleted_neighbour_that_it_does_not_keep(self):
         finding = self.advised(BUCKET + GUARD, "")
         [neighbour] = self.destroyed_after_pasting(finding)
-        self.assertIn(f"a does not keep these dependents: {neighbour}.", finding["fix"])
+        self.assertIn(f"a does not keep these dependencies and dependents: {neighbour}.", finding["fix"])
+
+    def test_the_advice_names_what_the_kept_object_needs(self):
+        needs = block("aws_db_subnet_group.a") + block("random_password.a", "length = 9")
+        finding = self.advised(needs + block("aws_db_instance.a", "db_subnet_group_name = aws_db_subnet_group.a.name",
+                                             "password = random_password.a.result"), "")
+        self.assertIn(f"and dependents: {', '.join(self.destroyed_after_pasting(finding))}.", finding["fix"])
+
+    def test_the_advice_says_to_import_an_object_that_is_declared_elsewhere(self):
+        self.assertIn("import it if you declare it elsewhere, and add", self.advised(BUCKET, "")["fix"])
+
+
+class AProtectedObject(Following):
+    DATABASE = block("aws_db_instance.a", 'db_name = "a"', "deletion_protection = true")
+    STEP = "If you mean to lose it, first apply its old block with deletion protection off"
+
+    def test_needs_an_apply_without_its_protection_before_it_is_deleted_or_replaced(self):
+        for new in ("", self.DATABASE.replace('db_name = "a"', 'db_name = "b"')):
+            self.setUp()
+            self.assertIn(self.STEP, self.advised(self.DATABASE, new)["fix"])
+
+    def test_that_step_passes_and_is_then_no_longer_asked_for(self):
+        unprotected = self.DATABASE.replace("true", "false")
+        self.advised(self.DATABASE, "")
+        self.assertEqual([], self.destroyed(unprotected))
+        self.assertNotIn("protection", self.advised(unprotected, "")["fix"])
+
+
+class ANewNameIsSaidToReplaceAUser(Following):
+
+    def test_unless_the_argument_that_holds_it_is_updated_in_place(self):
+        group = block("aws_db_parameter_group.a", 'name = "a"', 'family = "postgres15"')
+        for user, is_said in (("aws_db_instance.a", False), ("acme_database.a", True)):
+            self.setUp()
+            old = group + block(user, "parameter_group_name = aws_db_parameter_group.a.name")
+            self.assertEqual(is_said, "A new name may replace" in self.advised(old, old.replace("15", "16"))["fix"], user)
+
+
+class AHeadline(Following):
+
+    def test_that_names_one_finding_says_that_there_are_more(self):
+        record = {"dns.tf": block("cloudflare_record.old", 'name = "a"')}
+        servers = {"servers.tf": block("hcloud_server.old", "count = 3", 'name = "b"')}
+        for files, ending in (({**record, **servers}, "record.new, and there is 1 more finding."), (record, "record.new.")):
+            self.setUp()
+            self.commit({"main.tf": ROOT_MODULE, **files})
+            self.files({name: text.replace('"old"', '"new"') for name, text in files.items()})
+            self.assertRegex(self.run_main("review", "-since=HEAD").out.splitlines()[0], f"{ending}$")
+
+
+class AMovedUnit(Committed):
+
+    def test_is_told_that_the_migration_takes_both_folders(self):
+        state = block("remote_state", 'backend = "s3"', 'config = { bucket = "s", key = path_relative_to_include() }',
+                      'generate = { path = "backend.tf", if_exists = "overwrite" }')
+        unit = block("include", 'path = find_in_parent_folders("root.hcl")')
+        self.commit({"root.hcl": state, "old/terragrunt.hcl": unit, "old/main.tf": BUCKET})
+        self.git("mv old new")
+        [part] = self.reviewed({})[1]["not_compared"]
+        self.assertIn('"terragrunt backend migrate OLD NEW", in a checkout that has both folders.', part["fix"])
 
 
 class ACommandOnTheState(Following):
