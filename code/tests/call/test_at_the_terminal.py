@@ -150,10 +150,10 @@ class ANearMiss(Committed):
 
     def test_the_help_of_each_command_has_an_example_that_it_accepts(self):
         for name in main.COMMANDS:
-            examples = self.done(*name.split(), "-help").partition("For example:\n")[2].splitlines()
+            examples = self.done(*name.split(), "-help").partition("For example:\n")[2].split("\n\n")[0].splitlines()
             self.assertTrue(examples, name)
             for line in examples:
-                words = line.partition(" > ")[0].split()[1 + len(name.split()):]
+                words = line.partition(" > ")[0].partition(" | ")[0].split()[1 + len(name.split()):]
                 main.count_arguments(name, main.read_options(name, words)[1])
 
 

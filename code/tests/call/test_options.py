@@ -204,9 +204,11 @@ class Help(InStack):
             self.assertEqual([], [option for option, each in offered.items() if not each.about], name)
             self.assertLessEqual(main.OPTIONS_IN_OTHER_WORDS.get(name, {}).keys(), offered.keys(), name)
 
-    def test_a_command_that_takes_a_revision_or_a_plan_lists_their_forms(self) -> None:
+    def test_a_command_that_takes_a_revision_or_a_plan_leads_to_their_forms(self) -> None:
         for name in COMMANDS:
             text, options = main.help_text(name), main.options_of(name)
+            if '"minigraph review -help"' in text:
+                text += main.help_text("review")
             self.assertEqual("since" in options, "\n  A..B " in text, name)
             self.assertEqual("plan" in options, "terraform show -json" in text, name)
 
@@ -217,12 +219,27 @@ class Help(InStack):
     def test_the_general_help_says_that_a_risk_fails_only_on_request(self) -> None:
         self.assertIn("for a risk with 0, or 3 with -fail-on=risk", main.help_text(""))
 
-    def test_the_bare_program_shows_every_command_but_the_needless_init_and_fails(self) -> None:
+    def test_the_bare_program_shows_every_command_with_the_main_six_first_and_fails(self) -> None:
         self.assertEqual((self.run_main().status, self.run_main("-help").status), (1, 0))
         self.assertEqual(self.run_main().out, self.run_main("-help").out)
         shown = self.run_main().out
-        self.assertEqual([name for name in COMMANDS if f"minigraph {name}" not in shown], ["init"])
+        self.assertEqual([name for name in COMMANDS if not re.search(rf"(  |, |minigraph ){name}\b", shown)], [])
+        self.assertEqual(re.findall(r"(?m)^  (\w+)", shown)[:6], "validate order graph plan apply destroy".split())
         self.assertLessEqual(len(shown.splitlines()), 24)
+
+    def test_the_first_screen_of_a_main_command_has_the_plain_example_and_the_options_of_the_lesson(self) -> None:
+        for name, wanted in {"validate": [], "order": ["  -destroy "], "plan": ["  -out=", "  -target="],
+                             "graph": ["dot -Tsvg", "  -type=", "  -full ", "  -draw-cycles "],
+                             "apply": ["  -parallelism=", "  -target=", "  -replace="], "destroy": ["  -target="]}.items():
+            screen = "\n".join(main.help_text(name).splitlines()[:24])
+            self.assertRegex(screen, rf"For example:\n  minigraph {name}(\n| \| dot)")
+            self.assertEqual([], [each for each in wanted if each not in screen], name)
+
+    def test_each_option_stands_under_one_heading_and_no_heading_is_empty(self) -> None:
+        for name in COMMANDS:
+            text = "\n".join(main.option_lines(name))
+            self.assertEqual(sorted(main.offered_options(name)), sorted(re.findall(r"(?m)^  -([a-z-]+)", text)), name)
+            self.assertNotRegex(text, r"(?m)^\w.*:(\n\n|\Z)")
 
     def test_no_line_is_wider_than_a_terminal(self) -> None:
         lines = "".join(map(main.help_text, ["", *COMMANDS])).split("\n")
