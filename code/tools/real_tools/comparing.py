@@ -100,7 +100,7 @@ def compare_move(move: Move, real: Any, ours: Any, places: dict[str, str], tally
     if theirs["plan_exit"]:
         return told
     told += unequal(PLANNED, theirs, mine)
-    told += [] if harm else extra_destroy_steps(theirs, mine)
+    told += [] if harm else extra_destroy_steps(theirs, mine, move.is_partial)
     dropped = dropped_steps(theirs, mine)
     if dropped:
         return [*told, f"{CONTRADICTION}: it leaves out {', '.join(dropped)}"]
@@ -132,12 +132,14 @@ def extra_destruction(theirs: cases.Facts, mine: cases.Facts) -> list[str]:
     return [f"{DESTROYS_MORE}: {', '.join(more)}"] if more else []
 
 
-def extra_destroy_steps(theirs: cases.Facts, mine: cases.Facts) -> list[str]:
+def extra_destroy_steps(theirs: cases.Facts, mine: cases.Facts, is_targeted: bool) -> list[str]:
     """Return a sentence if our apply destroys an object that the real one leaves, although both plans have that."""
     def destroyed(facts: cases.Facts) -> set[str]:
         return {name.partition(" (destroy")[0] for name in facts["events"] if " (destroy" in name}
-    more = [] if theirs["apply_exit"] else sorted(destroyed(mine) - destroyed(theirs))
-    return [f"{ONLY_IN_APPLY} {', '.join(more)}"] if more else []
+    more = set() if theirs["apply_exit"] else destroyed(mine) - destroyed(theirs)
+    if is_targeted:  # engine.md lists that the real tool then leaves the old half of a replacement deposed
+        more -= {name.partition(" (destroy")[0] for name in behind(theirs)}
+    return [f"{ONLY_IN_APPLY} {', '.join(sorted(more))}"] if more else []
 
 
 def follow_real_state(places: dict[str, str]) -> None:
