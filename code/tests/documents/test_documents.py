@@ -336,6 +336,7 @@ class Names(unittest.TestCase):
     def test_every_name_of_the_source_in_the_guide_is_there(self) -> None:
         known = {name for space in (main, main.Provider, main.Hidden, support) for name in dir(space)}
         known.update(main.COMMANDS, ("runtime", "tofu", "terraform", "init", "actionlint", "gh", "nohup", "ThreadPoolExecutor"),
+                     main.SCHEMAS, filter(main.has_rules, code_spans(GUIDE)),  # the types of real providers
                      (path.name for place in (TOP, GUIDE.parent / "tools", support.FIXTURES) for path in place.iterdir()))
         names = [span for span in code_spans(GUIDE) if re.fullmatch("[A-Za-z]+(_[A-Za-z]+)*", span)]
         self.assertGreater(len(names), 10)
