@@ -55,13 +55,19 @@ class ARemovedBlock(Following):
     def test_the_advice_names_a_deleted_neighbour_that_it_does_not_keep(self):
         finding = self.advised(BUCKET + GUARD, "")
         [neighbour] = self.destroyed_after_pasting(finding)
-        self.assertIn(f"a does not keep these dependencies and dependents: {neighbour}.", finding["fix"])
+        self.assertIn(f"a does not keep these dependents: {neighbour}.", finding["fix"])
 
     def test_the_advice_names_what_the_kept_object_needs(self):
         needs = block("aws_db_subnet_group.a") + block("random_password.a", "length = 9")
         finding = self.advised(needs + block("aws_db_instance.a", "db_subnet_group_name = aws_db_subnet_group.a.name",
                                              "password = random_password.a.result"), "")
-        self.assertIn(f"and dependents: {', '.join(self.destroyed_after_pasting(finding))}.", finding["fix"])
+        self.assertIn(f"these dependencies: {', '.join(self.destroyed_after_pasting(finding))}.", finding["fix"])
+
+    def test_many_dependencies_do_not_push_out_the_dependents(self):
+        needs = "".join(block(f"random_id.{name}") for name in "abcd")
+        bucket = block("aws_s3_bucket.a", 'bucket = "${random_id.a.hex}${random_id.b.hex}${random_id.c.hex}${random_id.d.hex}"')
+        self.assertIn("; nor these dependents: aws_s3_bucket_public_access_block.a.",
+                      self.advised(needs + bucket + GUARD, "")["fix"])
 
     def test_the_advice_says_to_import_an_object_that_is_declared_elsewhere(self):
         self.assertIn("import it if you declare it elsewhere, and add", self.advised(BUCKET, "")["fix"])

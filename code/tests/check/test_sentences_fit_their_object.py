@@ -92,7 +92,7 @@ class WhatAPasteKeeps(Told):
         calls = block('module "logs"', 'source = "./m"') + block('module "reports"', 'source = "./m"', "logs = module.logs.id")
         told = self.told({"main.tf": f"{ROOT_MODULE}«{calls}{more}¦»", "m/main.tf": module})
         self.assertIn("from = module.reports", told)
-        return told.partition("and dependents: ")[2].partition(". ")[0]
+        return told.partition("these dependents: ")[2].partition(". ")[0]
 
     def test_also_counts_if_a_command_keeps_instances(self):
         module = (block('variable "logs"', 'default = ""') + block("aws_s3_bucket.a")

@@ -82,7 +82,7 @@ class AdviceDoesNoHarm(Stopping):
     def test_a_new_backend_has_two_outcomes(self):
         self.checked(block("terraform", 'backend "s3" { key = "«a¦b»" }') + "".join(
             block(f"aws_s3_bucket.{name}", f'bucket = "{name}«1¦2»"') for name in "abcdef"))
-        self.assertRegex(self.report(), "-migrate-state.*the apply destroys.*With an empty state")
+        self.assertRegex(self.report(), "-migrate-state.*The apply then destroys.*Without that step, it creates")
 
     def test_a_moved_block_stands_once_although_environments_need_different_ones(self):
         text = block('variable "keys"') + block("aws_s3_bucket.a", "«count = length(var.keys)¦for_each = toset(var.keys)»",

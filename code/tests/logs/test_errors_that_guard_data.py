@@ -58,7 +58,7 @@ class TheLossComesFirst(AfterAnEdit):
     def test_the_way_past_the_error_is_still_there_and_has_its_condition(self):
         self.assertRegex(self.after(BUCKET, NOT_EMPTY), "If you mean to lose its data, first remove its contents")
         self.assertRegex(self.after(CLUSTER, UNREACHABLE),
-                         "only the error does not prevent that loss.* prevent_destroy.* -target=aws_eks_cluster.a")
+                         "fix only the error, that loss happens.* prevent_destroy.* -target=aws_eks_cluster.a")
 
     def test_a_failed_destroy_without_data_guards_what_waits_for_it(self):
         text = block("aws_efs_file_system.a", "encrypted = «false¦true»") + block(
@@ -91,7 +91,7 @@ class TheLossComesFirst(AfterAnEdit):
     def test_a_cycle_names_the_loss_before_its_cut(self):
         text = DATABASE + "«" + block("x_user.old", "host = aws_db_instance.a.address", FIRST) + "¦»"
         told = self.after(text, "Error: Cycle: aws_db_instance.a, x_user.old (destroy), aws_db_instance.a (destroy)\n")
-        self.assertRegex(told, f"{HELD}aws_db_instance.a is replaced.* undo the edit.* does not prevent that loss. (Apply|Set)")
+        self.assertRegex(told, f"{HELD}aws_db_instance.a is replaced.* undo the edit.* that loss happens. (Apply|Set)")
 
     def test_json_has_it_as_the_first_finding(self):
         self.after(DATABASE.replace("@", FIRST), TAKEN)

@@ -115,6 +115,10 @@ class AzureNamesTheGroupInWhichItHasLooked(Explaining):
         self.assertEqual(["azurerm_virtual_network.n"], self.blamed(
             "The Resource 'Microsoft.Network/virtualNetworks/net-shop' under resource group 'rg-shop' was not found."))
 
+    def test_so_that_name_is_no_evidence_against_the_group(self):
+        error = "The Resource 'Microsoft.Network/x/other' under resource group 'rg-shop' was not found."
+        self.assertNotIn("The error mentions its name", self.told(self.STACK, f"creating: {error}\n  with azurerm_subnet.s,"))
+
     def test_a_missing_group_has_other_words(self):
         self.assertEqual(["azurerm_resource_group.g"], self.blamed("Resource group 'rg-shop' could not be found."))
 
@@ -135,7 +139,7 @@ class AUserThatTheLogShowsDestroyed(Explaining):
            "x_firewall.f: Destroying... [id=2]\nError: firewall 2 is still in use\n")
 
     def test_is_called_destroyed_and_the_command_may_work_later(self):
-        self.assertIn("This run has destroyed x_server.s already. If the cloud is only slow to notice that, the same command",
+        self.assertIn("This run has destroyed x_server.s already. If nothing else uses it, the same command may",
                       self.told(self.STACK, "", **{"error.txt": self.LOG}))
 
     def test_but_waiting_is_not_advised_while_another_user_is_there(self):
@@ -163,7 +167,7 @@ class AnEverydayErrorGetsOneStepWithItsCondition(Explaining):
         self.root(block("terraform_data.a"))
         self.done("apply")
         move = block("moved", "from = terraform_data.a", "to = terraform_data.b")
-        self.assertIn("If the object is to move, declare it only at the new address",
+        self.assertIn("swap from and to. If the object is to move, declare it only at",
                       self.told(block("terraform_data.a") + move, "Moved object still exists"))
         for repaired in (block("terraform_data.b") + move, block("terraform_data.a")):
             self.root(repaired)
@@ -171,7 +175,7 @@ class AnEverydayErrorGetsOneStepWithItsCondition(Explaining):
 
     def test_a_held_state_lock(self):
         self.assertRegex(self.told(block("x_y.a"), "Error acquiring the state lock"),
-                         "Wait for that run, .* Only if you are sure that it has ended, .*force-unlock")
+                         "names a run, wait for that. Only if you are sure that it has ended, .*force-unlock")
 
 
 class ALateReadInAPlanOfTerraform013(Explaining):

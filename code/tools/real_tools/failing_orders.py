@@ -165,8 +165,8 @@ def fault_of_target(tool: str, program: Program) -> str:
 def fault_of_backend(tool: str, program: Program) -> str:
     """Give a stack a new backend and a new name, and see that each stated outcome is the real one."""
     old, new = (WITH_BACKEND.replace("NAME", name) for name in ("north", "south"))
-    for options, words, stays in ((["-migrate-state", "-force-copy"], "-migrate-state.{1,20}destroys", False),
-                                  (["-reconfigure"], "empty state.{1,60}old resources stay", True)):
+    for options, words, stays in ((["-migrate-state", "-force-copy"], "-migrate-state.{1,60}destroys", False),
+                                  (["-reconfigure"], "Without that step.{1,60}old resources stay", True)):
         trial, before = Trial(tool, {"main.tf": old}), Trial(tool, {"main.tf": old})
         trial.real("apply", "-auto-approve")
         Path(trial.directory, "main.tf").write_text(new, encoding="utf-8")
