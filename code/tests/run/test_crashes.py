@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import errno
+import fcntl
 import json
 import os
 import resource
@@ -565,11 +566,26 @@ main.TerraformData.create = create_when_told
             journal = (self.directory / crash.JOURNAL).read_bytes()
             for command in ("plan", "refresh", "apply", "destroy"):
                 ended = crash.run(self.directory, command, *second)
-                self.assertEqual((0, ""), (ended.status, ended.stderr), (command, second))
+                self.assertEqual((0, command != "plan"), (ended.status, "another process" in ended.stderr), ended)
+                self.assertNotIn("interrupted", ended.stderr)
                 self.assertEqual(journal, (self.directory / crash.JOURNAL).read_bytes())
             self.assertEqual([crash.JOURNAL], [each.name for each in self.directory.glob("*journal")])
             self.end(holder)
             self.assertEqual(0, crash.run(self.directory, "destroy").status)
+
+    def test_nor_does_a_migration_of_the_state_leave_that_journal_behind(self) -> None:
+        self.holder()
+        self.write({**DATA, "terraform": {"backend": {"local": {"path": "other.tfstate"}}}})
+        ended = crash.run(self.directory, "init", "-migrate-state", "-lock=false")
+        self.assert_locked_out(ended.stderr)
+        self.assertTrue((self.directory / crash.JOURNAL).exists())
+
+    def test_a_run_without_the_lock_is_recovered_if_the_holder_has_no_journal(self) -> None:
+        self.write(KillBetween.STACK)
+        with open(self.directory / crash.STATE, "w") as state:
+            fcntl.lockf(state, fcntl.LOCK_EX)
+            crash.run(self.directory, "apply", "-lock=false", patch=KillBetween.TRUNCATE_AND_DIE)
+        self.assertEqual(KillBetween.ALL, self.addresses())
 
     def test_lock_timeout_waits(self) -> None:
         """The second apply goes on when the first one has ended, and finds nothing to do."""

@@ -130,6 +130,29 @@ class AReplacementGetsItsOwnPermissions(WithLinks):
         self.assertEqual(0o600, self.mode("f"))
 
 
+class ASharedFileIsAsPrivateAsItsMostPrivateObject(WithLinks):
+
+    def test_if_the_other_object_stays_or_is_forgotten(self):
+        for other in (at("a", "f"), block("removed", "from = local_file.a", block("lifecycle", "destroy = false"))):
+            self.setUp()
+            self.applied(at("a", "f"))
+            self.applied(other + at("b", "./f", PRIVATE, content="secret"))
+            self.assertEqual(0o600, self.mode("f"))
+
+    def test_whichever_of_two_new_objects_comes_first(self):
+        for first, second in ((PRIVATE, ""), ("", PRIVATE)):
+            self.setUp()
+            self.link("alias", "f")
+            self.applied(at("a", "f"))
+            self.applied(at("a", "f", first, content="y") + at("b", "alias", second, "depends_on = [local_file.a]"))
+            self.assertEqual(0o600, self.mode("f"))
+
+    def test_but_a_file_of_the_user_keeps_its_mode_as_in_the_real_provider(self):
+        self.files({"f": "old"})
+        self.applied(at("a", "f", PRIVATE))
+        self.assertEqual(0o644, self.mode("f"))
+
+
 class InADirectoryBehindALink(WithLinks):
     """The values are those of OpenTofu 1.11.5 and Terraform 1.15.5."""
 
@@ -166,6 +189,11 @@ class InADirectoryBehindALink(WithLinks):
         for stale in (self.top, f"{self.top}/gone", "."):
             os.environ["PWD"] = stale
             self.assertEqual(f"{self.top}/envs/prod", main.as_entered(""))
+
+    def test_a_new_folder_above_it_lies_beside_the_real_directory(self):
+        self.files({"envs/prod/main.tf": at("f", "${path.module}/../out/f")})
+        self.ran("", "apply", chdir="live")
+        self.assertEqual(("x", False), (self.text("envs/out/f"), "out" in self.names()))
 
     def test_a_fileset_above_it_keeps_its_instances(self):
         self.files({"envs/prod/main.tf": block("terraform_data.a", 'for_each = fileset("../pages", "*")'), "envs/pages/p": ""})
@@ -207,7 +235,7 @@ class AFileWithOtherContentIsNotCalledDeleted(WithLinks):
         self.applied(at("a", "f") + at("b", "alias", "depends_on = [local_file.a]", content="y"))
         for options in ((), ("-target=local_file.a",)):
             self.says(self.notes("plan", *options), """
-                Resources overwrite each other. Give each its own filename.
+                Objects that share a file have overwritten it
                   # local_file.a has changed
                   # (its file is also written by local_file.b)""")
 

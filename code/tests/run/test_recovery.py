@@ -102,7 +102,7 @@ class AJournal(AfterAKill):
         self.done("apply")
         self.killed(thing("a") + FILE)
         older = {**self.state(), "serial": 0}
-        for fault, text in (("missing or empty", ""), ("damaged", self.text()[:99]), ("older", older)):
+        for fault, text in (("missing or empty", ""), ("damaged", self.text()[:99]), ("damaged", "{}"), ("older", older)):
             self.files({"terraform.tfstate": text})
             self.assertRegex(self.recovered(), f"{JOURNAL}, .* it overrides the state file, which is {fault} .*adopted *$")
 
@@ -121,6 +121,14 @@ class AJournal(AfterAKill):
         self.files({"terraform.tfstate": '{"version": 4, "ser', "terraform.tfstate.backup": "good"})
         self.done("refresh")
         self.assertEqual("good", self.text("terraform.tfstate.backup"))
+
+    def test_a_command_on_a_link_to_the_state_does_not_make_it_void(self):
+        self.root(thing("a"))
+        self.done("apply")
+        self.killed(thing("a") + FILE)
+        os.symlink("terraform.tfstate", self.path("link.tfstate"))
+        self.refused("state", "rm", "-state=link.tfstate", "terraform_data.none")
+        self.assertIn("was adopted", self.recovered())
 
     def test_it_counts_on_a_file_system_without_locks(self):
         self.killed(FILE)
@@ -203,6 +211,15 @@ class AJournalIsVoidOnceAnotherProgramHasWrittenTheState(AfterAKill):
         self.killed(FILE.replace("whole", "newer"))
         self.write_again()
         self.assertIn("that run wrote f.txt", self.run_main("destroy").err)
+
+    def test_so_is_a_plan_that_was_made_from_it_although_the_serial_fits(self):
+        self.root(FILE)
+        self.done("apply")
+        self.killed(FILE + OTHER)
+        self.done("plan", "-destroy", "-out=p")
+        self.files({"terraform.tfstate": {**self.finished, "resources": []}})  # as "tofu state rm" leaves it
+        self.assertIn("Saved plan is stale", self.refused("apply", "p"))
+        self.assertEqual("whole", self.text("f.txt"))
 
     def test_a_sensitive_filename_is_not_shown(self):
         self.killed(FILE.replace('"f.txt"', 'sensitive("f.txt")'))
