@@ -146,3 +146,14 @@ class WhatOnlyLooksInvalid(Committed):
         self.assertEqual(2, self.run_main("review", "m").status)
         self.commit({"live/main.tf": block('module "m"', 'source = "../m"')})
         self.assertEqual(0, self.run_main("review", "m").status)
+
+
+class ASlipThatOnlyValidateRefuses(Committed):
+    SLIPS = '{"resource": {"time_slep": {"a": {}}}}', '{"variable": {"v": {"type": "${string}", "default": ""}}}'
+
+    def test_is_no_new_error_when_the_last_cloud_resource_goes_and_hides_no_loss(self):
+        for slip in self.SLIPS:
+            self.setUp()
+            self.commit({"main.tf": BACKEND + bucket('"a"'), "more.tf.json": slip})
+            self.assertEqual(["data-loss"], [rule for rule, _ in self.found({"main.tf": BACKEND})])
+            self.refused("validate")

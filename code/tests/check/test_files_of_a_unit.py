@@ -67,6 +67,14 @@ class AGenerateBlockWritesLast(AUnit):
         self.assertIn("does not know whether Terragrunt leaves out or overwrites naming.tf", self.report)
         self.gives(2, self.UNIT + generate("a", switch), {"naming.tf": suffix("«a¦b»")})
 
+    def test_so_does_one_of_a_file_that_a_feature_flag_may_keep(self):
+        unit = self.UNIT + block('feature "own"', "default = false")
+        self.gives(2, unit + generate("a", "disable = feature.own.value"), {"naming.tf": suffix("«a¦b»")})
+        self.gives(0, unit + generate("a", "disable = false"), {"naming.tf": suffix("a"), "modules/db/main.tf": RETAGGED})
+
+    def test_a_file_that_makes_terragrunt_fail_is_not_overwritten(self):
+        self.gives(2, self.UNIT + generate("a", if_exists="overwrite_terragrunt"), {"naming.tf": suffix("«a¦b»")})
+
     def test_with_a_full_path_it_counts_only_in_the_second_run_so_its_edit_is_a_risk(self):
         path = "${get_terragrunt_dir()}/naming.tf"
         self.gives(3, self.UNIT + generate("«a¦b»", path=path), {"naming.tf": suffix("a")})
@@ -113,3 +121,8 @@ class ATemplate(AUnit):
         self.gives(0, unit, {"units/db/module/main.tf": RETAGGED + suffix("a")})
         self.gives(2, unit, {"units/db/module/main.tf": MODULE + suffix("«a¦b»")})
         self.gives(2, unit, {"units/db/module/main.tf": MODULE, "naming.tf": suffix("«a¦b»")})
+
+    def test_may_lay_a_file_over_a_child_of_that_module(self):
+        child = {"units/db/module/main.tf": block('module "c"', 'source = "./child"'), "units/db/module/child/main.tf": MODULE,
+                 "units/db/module/child/naming.tf": suffix("a"), "units/db/child/naming.tf": suffix("«a¦b»")}
+        self.assertEqual(3, self.verdict(block("terraform", 'source = "./module"'), child))

@@ -133,6 +133,9 @@ class ABlockAtTheWrongLevel(InTheDemo):
         self.paste(DEMO.replace('"locals"', '"local"'), '"local"', r'mean (".*")\?')
         self.paste(DEMO.replace('"resource"', '"resources"'), '"resources"', r'mean (".*")\?')
 
+    def test_a_setting_of_terraform_is_not_taken_for_a_type(self):
+        self.assertNotIn("resource", self.error_of(at_top('"required_providers": {}'))[1])
+
     def test_hides_no_other_mistake(self):
         write(self.directory, "main.tf.json", at_top('"variables": {"n": {}}').replace(PET, '{"length": "${var.other}"}'))
         self.assertEqual(2, self.refused("validate").count("Error:"))
@@ -161,7 +164,13 @@ class ASyntaxErrorPointsToWhereTheUserHasToEdit(InTheDemo):
 
     def test_without_indentation_no_line_is_blamed_for_sure(self):
         flat = re.sub(r"(?m)^ +", "", DEMO)
-        self.assertIn("unless one above is too many", self.error_of(flat.replace(PET, PET + "}"))[1])
+        self.follow(flat.replace(PET, PET + "}"), 36, 'up to here there is one "}" too many')
+
+    def test_nor_if_the_indentation_is_uneven_or_the_fault_is_another(self):
+        uneven = DEMO.replace("\n    },", "\n        },")
+        for text in (uneven.replace('"1s"}\n', '"1s"}}\n'), DEMO[1:],
+                     DEMO.replace('"time_sleep.warm_b"]', '"time_sleep.warm_b"\n}')):
+            self.assertNotIn("By the indentation", self.error_of(text)[1])
 
     def test_a_comma_stays_a_comma(self):
         self.follow(DEMO.replace('"1s"},', '"1s"}', 1), 32, "Line 31 lacks a comma")

@@ -229,5 +229,5 @@ class AProviderThatMovesIsNoticed(Specs):
         self.assertEqual({"risk"}, self.verdicts('SETTING = "«1¦2»"'))
 
     def test_a_block_that_only_gains_or_loses_such_a_setting_passes(self):
-        for line in ('«¦SETTING = "1"»', '«SETTING = "1"¦»'):
+        for line in ('«¦SETTING = "1"»', '«SETTING = "1"¦»', 'SETTING = "«¦1»"'):
             self.assertEqual({"pass"}, self.verdicts(line))

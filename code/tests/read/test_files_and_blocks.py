@@ -173,7 +173,7 @@ class JsonBlocks(Checked):
 
     def test_a_missing_level_is_named(self) -> None:
         self.assertEqual(["main.tf.json:3 Expected a block"], self.errors(
-            {"output": {"o": "v"}}, '{"output": {"NAME": {...}}}'))
+            {"output": {"o": "v"}}, '{"output": {"o": {"value": VALUE}}}'))
         for value in ({}, [], None):
             self.assertEqual(["main.tf.json:2 Expected a block"], self.errors({"resource": value}))
 
