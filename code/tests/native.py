@@ -130,3 +130,16 @@ def block(heading: str, *lines: str) -> str:
 def lock(provider: str, version: str) -> dict[str, str]:
     """Return a lock file with one provider, by its name."""
     return {".terraform.lock.hcl": block(f'provider "registry.terraform.io/hashicorp/{provider}"', f'version = "{version}"')}
+
+
+def handed(key, value, *more, group="live", category="terraform"):
+    return block(f"tfe_variable.{group}_{key}", f'variable_set_id = "{group}"', f'category = "{category}"',
+                 f'key = "{key}"', f"value = {value}", *more)
+
+
+def moved(old, new):
+    return block("moved", f"from = {old}", f"to = {new}")
+
+
+def requires(version, source="hashicorp/aws", name="aws"):
+    return block("terraform", block("required_providers", f'{name} = {{ source = "{source}", version = "{version}" }}'))

@@ -4,7 +4,7 @@ from __future__ import annotations
 import os
 import re
 
-from check.test_advice_that_keeps import BUCKET, Following
+from check.keeping import BUCKET, Following
 from native import ROOT_MODULE, block
 from support import unwrapped
 

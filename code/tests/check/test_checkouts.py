@@ -3,8 +3,8 @@ import os
 import shutil
 from pathlib import Path
 
-from check.test_effects_of_edits import BACKEND, bucket
-from check.test_ways_out import Following
+from check.effects import BACKEND, bucket
+from check.ways_out import Following
 from native import Committed, block
 from support import temporary_directory
 

@@ -10,7 +10,7 @@ import shutil
 import zipfile
 from unittest import mock
 
-from check.test_plans_as_evidence import ENVIRONMENTS, Planning, shown
+from check.planning import ENVIRONMENTS, Planning, shown
 from support import main, unwrapped
 
 LOSS = json.dumps(shown("prod", "b")).encode()

@@ -1,18 +1,13 @@
 """One root module sets the variables of another. Each edit that passes has a twin that stops."""
 from __future__ import annotations
 
-from check.test_advice_that_works import Following
-from native import ROOT_MODULE, block
+from check.advice import Following
+from native import ROOT_MODULE, block, handed
 
 APP = (block('variable "buckets"', "type = map(object({ name = string, team = string }))") + block(
     "aws_s3_bucket.each", "for_each = var.buckets", "bucket = each.value.name", "tags = { team = each.value.team }")
     + "".join(block(f'variable "{name}"', 'default = ""') for name in ("prefix", "name", "team"))
     + block("aws_s3_bucket.one", 'bucket = "${var.prefix}${var.name}"', "tags = { team = var.team }"))
-
-
-def handed(key, value, *more, group="live", category="terraform"):
-    return block(f"tfe_variable.{group}_{key}", f'variable_set_id = "{group}"', f'category = "{category}"',
-                 f'key = "{key}"', f"value = {value}", *more)
 
 
 def buckets(entries, *more, encode="provider::terraform::encode_expr"):

@@ -1,7 +1,7 @@
 """No report contradicts what the files show."""
 from __future__ import annotations
 
-from check.test_advice_that_works import Following
+from check.advice import Following
 from native import ROOT_MODULE, block
 from support import unwrapped
 

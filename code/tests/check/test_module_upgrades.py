@@ -5,9 +5,8 @@ import json
 import random
 import re
 
-from native import ROOT_MODULE, Committed, block
-from order.test_provider_constraints import requires
-from stacks.test_fetching import WithLibrary, call
+from native import ROOT_MODULE, Committed, block, requires
+from stacks.fetching import WithLibrary, call
 
 
 def side_of(texts, side):

@@ -6,7 +6,7 @@ import random
 import shutil
 from unittest import mock
 
-from check.test_advice_that_works import Following
+from check.advice import Following
 from native import ROOT_MODULE, block
 
 STAGES = ("dev", "prod", "test")

@@ -1,6 +1,6 @@
 """The check: everyday edits pass, while their dangerous twins are still stopped."""
+from check.effects import Effects, bucket
 from native import Edited, block
-from check.test_effects_of_edits import Effects, bucket
 
 
 class ADataSourceThatReadsAChangedFile(Effects):

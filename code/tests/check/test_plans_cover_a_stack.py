@@ -3,8 +3,7 @@ from __future__ import annotations
 
 import re
 
-from check.test_plans_as_evidence import LOWER, VARIABLES, Planning, shown
-from check.test_what_a_plan_speaks_for import NAME, OLD_BUCKET, backend
+from check.planning import LOWER, NAME, OLD_BUCKET, VARIABLES, Planning, backend, shown
 from native import ROOT_MODULE, block
 
 

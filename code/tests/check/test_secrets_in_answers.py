@@ -1,8 +1,8 @@
 """The check: one idea of a secret, which is hidden where it enters."""
 import os
 
+from check.effects import BACKEND, bucket
 from native import block
-from check.test_effects_of_edits import BACKEND, bucket
 from tables import Checked
 
 

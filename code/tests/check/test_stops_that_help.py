@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from itertools import product
 
-from check.test_advice_that_works import Following
+from check.advice import Following
 from native import ROOT_MODULE, block, lock
 from support import unwrapped
 

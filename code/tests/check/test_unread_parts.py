@@ -1,6 +1,6 @@
 """The check: what was not read is not checked."""
 from native import block
-from stacks.test_fetching import WithLibrary
+from stacks.fetching import WithLibrary
 
 STACK = "live/terragrunt.stack.hcl"
 

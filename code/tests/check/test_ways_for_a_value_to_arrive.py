@@ -3,9 +3,8 @@ from __future__ import annotations
 
 import random
 
-from check.test_advice_that_works import Following
-from check.test_handed_variables import handed
-from native import ROOT_MODULE, Edited, block
+from check.advice import Following
+from native import ROOT_MODULE, Edited, block, handed
 
 WORDS = ("orders", "mail", "Relay", "v2", "CORE", "eu")
 USES = (("aws_s3_bucket", "bucket"), ("google_storage_bucket", "name"), ("azurerm_storage_account", "name"))

@@ -1,23 +1,13 @@
 """The check: every stop has a way out, and following it is safe. «OLD¦NEW» marks an edit."""
-import re
-import shutil
 import subprocess
 from pathlib import Path
 from unittest import mock
 
-from native import ROOT_MODULE, Committed, block
-from check.test_effects_of_edits import BACKEND, bucket
-
+from check.effects import BACKEND, bucket
+from check.ways_out import CALL, LOSS, MAJOR, READER, REMOTE, STAGE, TWO, Following
 from following import paste, stops_in
+from native import ROOT_MODULE, block
 
-LOSS = bucket('"«a¦b»"')
-MAJOR = block("terraform", block("required_providers", 'aws = { version = "~> «5¦6».0" }'))
-REMOTE = block('module "m"', 'source = "acme/m/aws"', 'version = "«1¦2».0.0"', 'name = "kept"')
-STAGE = block('variable "stage"')
-TWO = {"app/dev.tfvars": 'stage = "dev"', "app/prod.tfvars": 'stage = "prod"'}
-READER = (block("data.terraform_remote_state.app", 'backend = "s3"', 'config = { bucket = "states", key = "app" }')
-          + bucket("data.terraform_remote_state.app.outputs.o"))
-CALL = block('module "m"', 'source = "../modules/m"')
 STOPS = [
     {"app/main.tf": LOSS}, {"app/main.tf": MAJOR + bucket('"a"')}, {"app/main.tf": REMOTE},
     {"app/main.tf": STAGE + bucket('«"a"¦var.stage»')}, {"app/main.tf": block("acme_thing.a", "size = «1¦2»")},
@@ -29,27 +19,6 @@ STOPS = [
     {"app/main.tf": CALL, "web/main.tf": CALL, "modules/m/main.tf": LOSS},
     {"app/main.tf.json": '{"resource": {"aws_s3_bucket": {"a": {"bucket": "«a¦b»"}}}}'},
     {"app/main.tf": bucket('"«a¦b»"', "tags = { size = lookup({ prod = 2 }, terraform.workspace, 1) }")}]
-
-
-class Following(Committed):
-
-    def change(self, texts):
-        shutil.rmtree(self.directory)
-        Path(self.directory).mkdir()
-        old, new = ({name: re.sub(r"(?s)«(.*?)¦(.*?)»", kept, text) for name, text in texts.items()} for kept in (r"\1", r"\2"))
-        self.commit(old)
-        return self.asked(new)
-
-    def asked(self, texts=None):
-        return self.reviewed(texts or {})[1]
-
-    def after(self, answer, accepts=True):
-        paste(Path(self.directory),
-              [each for offers in stops_in(answer).values() for each in offers if each["accepts"] == accepts])
-        return self.asked()
-
-    def edited(self, old, new, name="app/main.tf"):
-        return self.asked({name: Path(self.path(name)).read_text().replace(old, new)})
 
 
 class AComment(Following):

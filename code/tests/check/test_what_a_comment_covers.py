@@ -7,10 +7,11 @@ import tempfile
 from pathlib import Path
 from unittest import mock
 
+from check.effects import BACKEND, bucket
+from check.ways_out import CALL, LOSS, MAJOR, READER, REMOTE, STAGE, TWO, Following
+from following import stops_in
 from native import block
-from check.test_effects_of_edits import BACKEND, bucket
-from stacks.test_fetching import WithLibrary
-from check.test_ways_out import CALL, LOSS, MAJOR, READER, REMOTE, STAGE, TWO, Following, stops_in
+from stacks.fetching import WithLibrary
 from support import main, temporary_directory
 
 import second_push

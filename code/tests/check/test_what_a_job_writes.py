@@ -7,8 +7,7 @@ import re
 import subprocess
 from unittest import mock
 
-from check.test_plans_as_evidence import LOWER, VARIABLES, Planning, shown
-from check.test_what_a_plan_speaks_for import NAME, VALUES, backend
+from check.planning import LOWER, NAME, VALUES, VARIABLES, Planning, backend, shown
 from native import ROOT_MODULE, block
 from support import unwrapped
 

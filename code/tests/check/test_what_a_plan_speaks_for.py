@@ -4,17 +4,9 @@ from __future__ import annotations
 import base64
 import json
 
-from check.test_plans_as_evidence import ENVIRONMENTS, LOWER, VARIABLES, Planning, shown
+from check.planning import ENVIRONMENTS, LOWER, NAME, OLD_BUCKET, VALUES, VARIABLES, Planning, backend, shown
 from native import ROOT_MODULE, block
 from support import run
-
-NAME = '"${var.owner}-${var.stage}"'
-OLD_BUCKET = "«" + block("aws_s3_bucket.old", 'bucket = "old"') + "¦»"
-VALUES = {"app/terraform.tfvars": 'stage = "one"\nowner = "acme"\n'}
-
-
-def backend(key):
-    return block("terraform", block('backend "s3"', 'bucket = "states"', f'key = "{key}"'))
 
 
 class ItsSilenceHoldsInItsOwnEnvironment(Planning):

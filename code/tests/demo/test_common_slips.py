@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import re
 
-from demo.test_mistakes_in_json import DEMO, in_pet
+from demo.editing import DEMO, in_pet
 from support import InStack, main, unwrapped, write
 
 QUOTES = "If you mean a text, put it in double quotes"

@@ -5,10 +5,8 @@ import json
 import os
 import re
 
-from support import FIXTURES, InStack, main, unwrapped, write
-
-DEMO = (FIXTURES / "demo" / "main.tf.json").read_text()
-PET = '{"length": 2}'
+from demo.editing import DEMO, PET, in_pet
+from support import InStack, main, unwrapped, write
 
 
 def at_top(text):
@@ -17,10 +15,6 @@ def at_top(text):
 
 def in_resource(text):
     return DEMO.replace('"resource": {\n', f'"resource": {{\n    {text},\n')
-
-
-def in_pet(text):
-    return DEMO.replace(PET, f'{{"length": 2, {text}}}')
 
 
 class InTheDemo(InStack):

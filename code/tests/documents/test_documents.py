@@ -17,110 +17,35 @@ import json
 import os
 import py_compile
 import re
-import shlex
-import shutil
 import subprocess
 import sys
 import tempfile
 import textwrap
 import unittest
 from pathlib import Path
-from typing import Any, NamedTuple, Sequence
+from typing import Any, Sequence
 
 import cases
 import pictures
 import support
 from baselines import PLACE
-from documents import test_source_page
+from documents import source_page
+from documents.examples import MANUAL, PAGES, README, TOP, Block, Typed, blocks, clone, prose, save_files, typed_in, with_own_tmp
 from support import CODE, FIXTURES, main
 
-TOP = CODE.parent
-README = TOP / "README.md"
 GUIDE = CODE / "README.md"
-MANUAL = TOP / "outputs" / "docs"
-PAGES = sorted(MANUAL.glob("*.md"))
 DOCUMENTS = [README, GUIDE, CODE / "tests" / "README.md", CODE / "DESCRIPTION.md",
              *sorted((TOP / "outputs").glob("*.md")), *PAGES]
 PICTURES = {MANUAL / "images" / "demo.svg": ["-chdir=demo", "graph", "-format=svg"],
             MANUAL / "images" / "tickets.svg": ["-chdir=tickets", "graph", "-format=svg"]}
 ELLIPSIS = "..."
 END_OF_COMMAND = re.compile(r"== ended with (\d+) ==\n")
-OTHER_TOOLS = re.compile(r"(tofu|terraform|git|pipx?|bash|ruff|mypy|python3 (-m|code/tools/))\b")
 KNOWN_SITES = ("https://pre-commit.com", "https://graphviz.org", "https://www.runatlantis.io/docs/custom-workflows.html",
                "https://terramate.io/docs/cli/orchestration/order-of-execution")
 ADJECTIVES = set(main.PET_ADJECTIVES.split())
 PROGRESS = re.compile(r"\w+\.\w+( \(deposed object KEY\))?: (Refreshing|Creat|Modif|Destr|Still)")
 
 # --- blocks and the session -----------------------------------------------------------
-
-
-class Block(NamedTuple):
-    """A fenced block: its language, the word behind it, its text, and where the text stands."""
-
-    language: str
-    name: str
-    text: str
-    start: int
-    end: int
-
-
-class Typed(NamedTuple):
-    """A command of a document: its block, what the document shows behind it, what it printed, how it ended."""
-
-    block: Block
-    command: str
-    shown: str
-    real: str = ""
-    status: int = 0
-    absent: Sequence[str] = ()  # each FILE:LINE that it shows, and that cannot be opened from where it runs
-
-
-def blocks(document: str) -> list[Block]:
-    """Return the fenced blocks in order."""
-    found = re.finditer(r"^```(\w+) ?(\S*)\n(.*?)^```$", document, re.MULTILINE | re.DOTALL)
-    return [Block(*match.group(1, 2, 3), match.start(3), match.end(3)) for match in found]
-
-
-def typed_in(block: Block) -> list[Typed]:
-    """Return the commands of a block."""
-    if block.language == "sh":
-        return [Typed(block, line, "") for line in block.text.splitlines() if not OTHER_TOOLS.match(line)]
-    if block.language != "console":
-        return []
-    parts = re.split(r"^\$ (.*)\n", block.text, flags=re.MULTILINE)
-    return [Typed(block, command, shown) for command, shown in zip(parts[1::2], parts[2::2])]
-
-
-def clone(directory: Path, short: bool) -> dict[str, str]:
-    """Lay out a clone with an empty home directory and short pauses; return the environment of its shell."""
-    for name in ("code/tests", "home", "bin", "tmp"):
-        (directory / name).mkdir(parents=True)
-    compiled = shlex.join(cases.program().command)
-    (directory / "code" / "main.py").write_text(  # the file itself would be compiled anew for each command
-        f"import os, sys\nos.execv(sys.executable, {cases.program().command!r} + sys.argv[1:])\n")
-    (directory / "bin" / "python3").symlink_to(sys.executable)
-    (directory / "bin" / "minigraph").write_text(f'#!/bin/sh\nexec {compiled} "$@"\n')  # as pip installs it
-    (directory / "bin" / "minigraph").chmod(0o755)
-    shutil.copytree(FIXTURES, directory / "code" / "fixtures")
-    if short:
-        demo = directory / "code" / "fixtures" / "demo" / "main.tf.json"
-        demo.write_text(demo.read_text().replace('"1s"', '"1ms"'))
-    path = os.pathsep.join([str(directory / "bin"), os.environ.get("PATH", "")])
-    return {**os.environ, "HOME": str(directory / "home"), "PATH": path}
-
-
-def save_files(document: str, directory: Path) -> None:
-    """Write the files that a document tells its reader to save, below a directory."""
-    for block in blocks(document):
-        if "/" in block.name:
-            file = directory / block.name.lstrip("/")
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_text(block.text, encoding="utf-8")
-
-
-def with_own_tmp(script: str, directory: Path) -> str:
-    """Return a script whose /tmp lies in a directory."""
-    return re.sub(r"(?<=[ =])/tmp/", lambda _: f"{shlex.quote(str(directory))}/tmp/", script)
 
 
 def noting_places(item: Typed, number: int, document: str) -> str:
@@ -342,11 +267,6 @@ class Names(unittest.TestCase):
         self.assertEqual([name for name in names if name not in known], [])
 
 
-def prose(path: Path) -> str:
-    """Return a document without its fenced blocks."""
-    return re.sub(r"^```.*?^```$", "", path.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
-
-
 def headings(path: Path) -> list[str]:
     """Return the names by which links reach the headings of a document."""
     found = re.findall(r"^#+ (.*)$", prose(path), re.MULTILINE)
@@ -435,7 +355,7 @@ if __name__ == "__main__":
             written.write_text(written_anew(written), encoding="utf-8")
         for picture, words in PICTURES.items():
             picture.write_text(drawn_anew(words), encoding="utf-8")
-        test_source_page.PAGE.write_text(test_source_page.copied_anew(), encoding="utf-8")
+        source_page.PAGE.write_text(source_page.copied_anew(), encoding="utf-8")
         print(pictures.stale_screenshots(cases.program().command), end="")
     else:
         unittest.main()

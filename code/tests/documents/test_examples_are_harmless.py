@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 import support
-from documents.test_documents import PAGES, README, blocks, clone, prose, save_files, typed_in, with_own_tmp
+from documents.examples import PAGES, README, blocks, clone, prose, save_files, typed_in, with_own_tmp
 
 # It stands in for the program, whose output test_documents.py compares. Like it, it writes where it applies.
 STAND_IN = """#!/bin/sh

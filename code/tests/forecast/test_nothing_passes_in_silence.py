@@ -1,8 +1,7 @@
 """An edit that can destroy something is forecast or named as not compared, and a guess is never sure."""
 from __future__ import annotations
 
-from forecast.test_sentences_of_a_forecast import moved
-from native import Edited, block
+from native import Edited, block, moved
 
 
 def database(*lines):

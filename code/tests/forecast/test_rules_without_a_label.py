@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from unittest import mock
 
-from check.test_advice_that_works import Following
+from check.advice import Following
 from native import block
 from support import main
 

@@ -1,11 +1,7 @@
 """What a forecast says of a change is true of that very object, and leads to something to act on."""
 from __future__ import annotations
 
-from native import Edited, block
-
-
-def moved(old, new):
-    return block("moved", f"from = {old}", f"to = {new}")
+from native import Edited, block, moved
 
 
 class EachObjectHasItsOwnCause(Edited):

@@ -4,7 +4,7 @@ from __future__ import annotations
 import json
 import re
 
-from logs.test_when_and_which_way import Explaining
+from logs.explaining import Explaining
 from native import ROOT_MODULE, block
 
 HELD = "Once this error is fixed, "

@@ -1,22 +1,11 @@
 """A failure has one account: when its step runs, what it lacks, and where its values come from."""
 from __future__ import annotations
 
-import re
-
-from native import ROOT_MODULE, Committed, block
+from logs.explaining import Explaining
+from native import ROOT_MODULE, block
 from support import unwrapped
 
 RELEASE = block("helm_release.app", 'name = "wiki"')
-
-
-class Explaining(Committed):
-
-    def explained(self, files, error, *words, command="explain"):
-        self.files({**({"main.tf": files} if isinstance(files, str) else files), "e.txt": error})
-        return unwrapped(self.done(command, self.path("e.txt"), *words))
-
-    def lines(self, files, error, **more):
-        return re.findall(r"depends_on = \[.*?\](?: in [\w.]+)?", self.explained(files, error, **more))
 
 
 class TheErrorDecidesTheDirection(Explaining):

@@ -4,31 +4,16 @@ from __future__ import annotations
 import graphlib
 import json
 import os
-import random
 import re
 import subprocess
 import sys
 import unittest
-from typing import Iterator
 
 import cases
 from support import CODE, FIXTURES, InStack, deps, drawn, write
 
 import main
-
-Graph = dict[str, set[str]]
-
-
-def random_graphs(count: int, seed: int, acyclic: bool = False) -> Iterator[Graph]:
-    """Yield small seeded graphs of all densities."""
-    source = random.Random(seed)
-    for _ in range(count):
-        names = [f"n{number}" for number in range(source.randrange(1, 16))]
-        source.shuffle(names)
-        share = source.random() ** 2
-        yield {name: {other for place, other in enumerate(names)
-                      if source.random() < share and (place < position if acyclic else other != name)}
-               for position, name in enumerate(names)}
+from order.random_graphs import Graph, random_graphs
 
 
 def graphlib_waves(graph: Graph) -> list[list[str]]:

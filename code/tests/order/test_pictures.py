@@ -9,8 +9,8 @@ import subprocess
 import unittest
 
 from native import drawing
+from order.random_graphs import random_graphs
 from support import FIXTURES, InStack, Ran, deps, drawn, run, write
-from .test_cycles_and_waves import random_graphs
 
 import main
 

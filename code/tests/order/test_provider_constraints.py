@@ -1,12 +1,7 @@
 """Constraints on a provider version that exclude each other stop init, so they are an error."""
 from __future__ import annotations
 
-from native import Committed, block
-
-
-def requires(version, source="hashicorp/aws", name="aws"):
-    return block("terraform", block("required_providers", f'{name} = {{ source = "{source}", version = "{version}" }}'))
-
+from native import Committed, block, requires
 
 CALL = block('module "m"', 'source = "./m"') + block("aws_vpc.v")
 

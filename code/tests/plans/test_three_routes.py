@@ -2,8 +2,8 @@
 import json
 
 import main
+from check.ways_out import Following
 from native import block
-from check.test_ways_out import Following
 
 FIRST = "lifecycle { create_before_destroy = true }"
 TEXT = """

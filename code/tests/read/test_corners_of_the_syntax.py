@@ -5,7 +5,7 @@ import json
 
 from native import Stacks, block
 
-from .test_syntax_errors import Typos
+from read.marked_errors import Typos
 
 LOCALS = block("locals", 's = "s"', 'l = ["a", "b"]', "o = [{ x = 1 }, { x = 2 }]")
 

@@ -1,26 +1,10 @@
 """An error inside a long value is reported at its own line and column. A "§" marks that place."""
 from __future__ import annotations
 
-import json
-
 from native import Stacks, block
+from read.marked_errors import Marked
 
-OTHER_TYPE = block("aws_vpc.other")
 TEAMS = block("locals", "teams = { red = 1 }")
-
-
-class Marked(Stacks):
-
-    def error(self, text, file="main.tf", beside=OTHER_TYPE):
-        """Return the only error of a file, which has to be at the mark."""
-        self.files({file: text.replace("§", ""), "other.tf": beside})
-        errors = [each for each in json.loads(self.run_main("validate", "-json").out)["diagnostics"]
-                  if each["severity"] == "error"]
-        before = text.partition("§")[0].split("\n")
-        self.assertEqual([(file, len(before), len(before[-1]) + 1)], [
-            (each["range"]["filename"], each["range"]["start"]["line"], each["range"]["start"]["column"])
-            for each in errors], text)
-        return errors[0]
 
 
 FORMS = ('jsonencode({\n  a = "X"\n  # X\n  b = §X\n})', '<<E\nX\n  $${X} ${§X}\nE', '<<-E\n    X\n\n      a ${§X}\n    E',

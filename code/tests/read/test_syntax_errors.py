@@ -5,19 +5,7 @@ import json
 
 from native import ROOT_MODULE, Committed, block
 
-from . import test_places_of_errors as places
-
-
-class Typos(places.Marked):
-
-    def check(self, rows, file="main.tf", around=str):
-        for text, words in rows.items():
-            with self.subTest(text):
-                error = self.error(around(text), file)
-                self.assertIn(words, f"{error['summary']}. {error['detail']}")
-
-    def in_a_block(self, rows):
-        self.check(rows, around=lambda text: block("x_y.a", text))
+from read.marked_errors import OTHER_TYPE, Typos
 
 
 class EveryExpressionIsParsed(Typos):
@@ -53,7 +41,7 @@ class TheMessage(Typos):
     def test_it_shows_the_line_that_lacks_a_comma(self):
         self.root(block("x_y.a", 'v = [\n"a"\n# b\n"c"\n]'))
         self.assertIn('line 5:\n   3:   "a"\n   5:   "c"\n', self.run_main("validate").err)
-        self.files({"main.tf": places.OTHER_TYPE, "terraform.tfvars": 'v = [\n"a"\n"c"\n]'})
+        self.files({"main.tf": OTHER_TYPE, "terraform.tfvars": 'v = [\n"a"\n"c"\n]'})
         self.assertIn('line 3:\n   2: "*"\n   3: "*"\n', self.run_main("validate").err)
 
     def test_it_blames_the_line_that_ends_in_an_operator(self):
@@ -91,12 +79,12 @@ class InATfvarsFile(Typos):
                     'a = 1\nb §"x"': 'Expected "="'}, "terraform.tfvars")
 
     def test_so_has_a_value_of_the_wrong_type(self):
-        self.files({"terraform.tfvars": '\na = "x"', "main.tf": places.OTHER_TYPE + block('variable "a"', "type = number")})
+        self.files({"terraform.tfvars": '\na = "x"', "main.tf": OTHER_TYPE + block('variable "a"', "type = number")})
         self.assertIn('on terraform.tfvars line 2:\n   2: a = "*"', self.run_main("order").err)
 
     def test_what_a_pipeline_decrypts_or_fills_in_is_no_typo(self):
         for text in ("\0GITCRYPT\0", 'a = "${STAGE}"'):
-            self.files({"terraform.tfvars": text, "main.tf": places.OTHER_TYPE})
+            self.files({"terraform.tfvars": text, "main.tf": OTHER_TYPE})
             self.done("validate")
 
     def test_its_line_is_shown_without_any_value(self):

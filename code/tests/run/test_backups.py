@@ -8,8 +8,7 @@ import re
 from engine import thing
 from features import needs_modes
 from native import block
-from run import test_recovery
-from run.test_recovery import FILE, OTHER
+from run.killing import FILE, OTHER, AfterAKill
 from support import unwrapped
 
 STATE, BACKUP = "terraform.tfstate", "terraform.tfstate.backup"
@@ -17,7 +16,7 @@ MERGE = "<<<<<<< ours\n{}\n=======\n{}\n>>>>>>> theirs\n"
 BACKEND = block("terraform", block('backend "local"', 'path = "new.tfstate"'))
 
 
-class WithAKilledApply(test_recovery.AfterAKill):
+class WithAKilledApply(AfterAKill):
     """The state has a, and only the journal has f."""
 
     def setUp(self):

@@ -11,36 +11,9 @@ from unittest import mock
 from engine import Engine, output, thing
 from features import needs_links
 from native import block
+from run.killing import FILE, JOURNAL, NOT_SAVED, OTHER, AfterAKill
 from support import failing, main, unwrapped
 from tables import Specs
-
-JOURNAL = ".terraform.tfstate.journal"
-FILE = block("local_file.f", 'filename = "f.txt"', 'content = "whole"')
-OTHER = block("local_file.g", 'filename = "g.txt"', 'content = "other"')
-NOT_SAVED = """The state file is unchanged. Run "minigraph refresh" to update the state file before you use OpenTofu or
-Terraform, which do not read the journal."""
-
-
-class AfterAKill(Specs):
-
-    def killed(self, text, operation="create", kind="local_file"):
-        """Apply, and then put back the files as they were when a step began."""
-        self.root(text)
-        provider, kept = main.PROVIDERS[kind], {}
-        real = getattr(provider, operation)
-
-        def step(*given):
-            kept.update({name: self.text(name) for name in (JOURNAL, "terraform.tfstate")})
-            return real(*given)
-        with mock.patch.object(provider, operation, step):
-            self.done("apply")
-        self.finished = self.state()
-        self.files(kept)
-
-    def recovered(self):
-        ran = self.run_main("plan")
-        self.assertEqual(0, ran.status, ran.err)
-        return " ".join([unwrapped(ran.err).replace(unwrapped(NOT_SAVED), ""), *self.planned()])
 
 
 class AJournal(AfterAKill):

@@ -1,7 +1,7 @@
 """Reports on many stacks and environments: short, and never at the cost of production."""
+from check.effects import BACKEND, bucket
+from check.ways_out import CALL, LOSS, MAJOR, READER, REMOTE, STAGE, TWO, Following
 from native import block
-from check.test_effects_of_edits import BACKEND, bucket
-from check.test_ways_out import CALL, LOSS, MAJOR, READER, REMOTE, STAGE, TWO, Following
 
 NAMES = "alpha beta demo dev int nonprod preproduction production".split()
 STAGED_LOSS = STAGE + bucket('"«a¦b»-${var.stage}"')

@@ -4,8 +4,8 @@ import random
 import re
 
 import main
+from check.ways_out import LOSS, REMOTE, STAGE, Following
 from native import block
-from check.test_ways_out import LOSS, REMOTE, STAGE, Following
 
 
 class TheSteps(Following):

@@ -7,41 +7,9 @@ import random
 import re
 import shutil
 
-from native import Committed, block
-from stacks.test_lookups_between_stacks import ASKS, MAKES
+from native import block
+from stacks.repositories import ASKS, MAKES, USUAL, Declaring, order, reads, repository, stack
 from support import main, run, unwrapped
-
-
-def reads(name):
-    return block(f"data.terraform_remote_state.{re.sub('[^a-z]', '_', name)}", 'backend = "s3"',
-                 f'config = {{ bucket = "states", key = "{name}" }}')
-
-
-def stack(name, *needs):
-    backend = block("terraform", block('backend "s3"', 'bucket = "states"', f'key = "{name}"'))
-    return backend + block("terraform_data.a") + "".join(map(reads, needs))
-
-
-def order(*steps, within=""):
-    return block("order", within and f'within = "{within}"', f"stacks = {json.dumps(steps)}")
-
-
-def repository(settings, names="net dns apps/blog apps/shop", **more):
-    return {".minigraph.hcl": settings, **{f"{name}/main.tf": stack(name) + more.get(name, "") for name in names.split()}}
-
-
-USUAL = order("net", "dns", "apps/*")
-
-
-class Declaring(Committed):
-
-    def waves(self, *words, inside=""):
-        found = json.loads(run(self.path(inside), "order", "-json", *words).out)["waves"]
-        return " | ".join(" ".join(each) for each in found).replace(" (destroy)", "")
-
-    def why(self, *words):
-        ran = self.run_main("why", *words)
-        return ran.status, unwrapped(ran.out)
 
 
 class TheWavesFollowIt(Declaring):

@@ -5,10 +5,9 @@ import json
 import shutil
 
 from native import ROOT_MODULE, Committed, block
+from stacks.repositories import ASKS, MAKES
 from support import unwrapped
 
-MAKES = block("aws_ssm_parameter.a", 'name = "/shop/port"')
-ASKS = block("data.aws_ssm_parameter.a", 'name = "/shop/port"')
 BUCKET = block("aws_s3_bucket.a", 'bucket = "acme-states"')
 
 

@@ -5,8 +5,7 @@ import json
 import re
 
 from native import block
-from stacks.test_declared_order import USUAL, Declaring, order, reads, repository, stack
-from stacks.test_lookups_between_stacks import ASKS, MAKES
+from stacks.repositories import ASKS, MAKES, USUAL, Declaring, order, reads, repository, stack
 from support import unwrapped
 
 

@@ -17,7 +17,7 @@ from support import CODE, FIXTURES, InStack, run, unwrapped
 from windows import from_windows, held, main_on_windows, to_windows
 
 import baselines
-from stacks.test_fetching import WithCache, call
+from stacks.fetching import WithCache, call
 
 READS_FILES = r"terragrunt|\bfile\w*\(|templatefile|\.github|-> "
 
