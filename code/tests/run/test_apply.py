@@ -198,9 +198,10 @@ class StillRunning(InDirectory):
         self.addCleanup(file.__exit__)
         runtime = Runtime(lambda asked: self.assertTrue(done.wait(PATIENCE)), lambda: 0.0, self.directory)
         config = main.plannable(main.load_config(self.directory))
+        evaluation = main.Evaluation(config)
         plan = main.make_plan(config, main.read_state(file.read().decode(), ""), PlanOptions(verb),
-                              lambda address, key, instance: instance.attributes)
-        apply = main.Apply(plan, file, runtime, emit, main.Stop())
+                              lambda address, key, instance: instance.attributes, evaluation)
+        apply = main.Apply(plan, evaluation, file, runtime, emit, main.Stop())
         apply.clock = clock
         with mock.patch.object(main, "TURN", 0.001):  # its seconds are not those of the walk
             self.assertEqual([], apply.run(1).errors)
@@ -226,6 +227,26 @@ class StillRunning(InDirectory):
                           "local_file.a: Still modifying... [id=short, 1h0m10s elapsed]"],
                          [main.progress_line("apply_progress", entry, "i", 60),
                           main.progress_line("apply_progress", entry, "short", 3610)])
+
+
+class AFinishedPlan(InDirectory):
+
+    def test_is_the_same_after_its_apply(self) -> None:
+        def contents() -> str:
+            return repr([vars(each) if isinstance(each, main.State) else each for each in plan])
+        stack = main.plannable(main.load_config(self.directory, {"": {"main.tf": """
+            resource "terraform_data" "a" { input = fileexists("absent") }
+            resource "terraform_data" "b" { input = fileexists(terraform_data.a.id) }
+            output "id" { value = terraform_data.b.id }
+            """}}))
+        evaluation = main.Evaluation(stack)
+        plan = main.make_plan(stack, main.State(), PlanOptions(), lambda address, key, instance: None, evaluation)
+        before = contents()
+        with main.StateFile(self.path("terraform.tfstate"), "test") as file:
+            runtime = Runtime(lambda seconds: None, lambda: 0.0, self.directory)
+            run = main.Apply(plan, evaluation, file, runtime, lambda kind, **what: None, main.Stop()).run(1)
+        self.assertEqual(([], ["id"]), (run.errors, [*run.state.outputs]))
+        self.assertEqual(before, contents())
 
 
 class PartialApply(InDirectory):

@@ -19,12 +19,10 @@ ADDRESS = "terraform_data.a"
 
 def plan(config: str = "{}", state: Any = None, **found: Any) -> Any:
     """Return a plan with the given contents; ``config`` is the text of its one file."""
-    made = main.Plan(main.plannable(main.load_config(".", {"": {"main.tf.json": config}})), state or main.State(),
-                     main.PlanOptions(found.pop("mode", "normal"),
-                                      targets=found.pop("targets", ())))
-    for name, value in found.items():
-        setattr(made, name, value)
-    return made
+    stack = main.plannable(main.load_config(".", {"": {"main.tf.json": config}}))
+    options = main.PlanOptions(found.pop("mode", "normal"), targets=found.pop("targets", ()))
+    state = state or main.State()
+    return main.Plan(stack, options, state, state, {}, state)._replace(**found)
 
 
 def document(**found: Any) -> dict[str, Any]:

@@ -19,14 +19,11 @@ def change(address: str, verb: str, before: Optional[dict[str, Any]],
 
 
 def plan(*changes: Change, mode: str = "normal", **rest: Any) -> Any:
-    """Return what plan_text looks at."""
+    """Return a plan with these changes."""
     resources = {each.address: SimpleNamespace(create_before_destroy=each.create_before_destroy) for each in changes}
-    parts: dict[str, Any] = {"drift": [], "outputs": [], "errors": [], "notes": [], "is_saved": False,
-                             "stack": SimpleNamespace(resources=resources), "options": SimpleNamespace(refresh=True),
-                             "files": SimpleNamespace(directory=".")}
-    changed = [item for item in changes if item.verb != "noop"]
-    return SimpleNamespace(moves={}, mode=mode, changes=list(changes), changed=lambda: changed,
-                           **{**parts, **rest})
+    stack: Any = SimpleNamespace(resources=resources, config=main.load_config(".", {"": {"main.tf.json": "{}"}}))
+    state = main.State()
+    return main.Plan(stack, main.PlanOptions(mode), state, state, {}, state, changes=changes, **rest)
 
 
 def lines_of(item: Change) -> list[str]:
@@ -250,7 +247,7 @@ class Frame(Case):
     def test_waits_that_gave_way_are_noted_behind_the_counts(self) -> None:
         note = ("terraform_data.a does not wait for terraform_data.b (destroy): that would close a"
                 " cycle. Usually, x.")
-        self.assertTrue(main.plan_text(plan(self.CREATE, notes=[note])).endswith(
+        self.assertTrue(main.plan_text(plan(self.CREATE, steps=main.StepGraph({}, {}, {}, [note]))).endswith(
             "Plan: 1 to add, 0 to change, 0 to destroy.\n\n"
             "Note: terraform_data.a does not wait for terraform_data.b (destroy): that\n"
             "would close a cycle. Usually, x.\n"))
