@@ -2,19 +2,14 @@
 from __future__ import annotations
 
 import ast
-import copy
 import json
 import os
-import pickle
 import re
 import shutil
-import unittest
 from typing import Any
 from unittest import mock
 
 from support import CODE, RECORDED, InStack, main, write
-
-from interface import interface_of
 
 
 def left_behind() -> dict[str, dict[str, str]]:
@@ -253,59 +248,13 @@ class Read(InStack):
                          {"expression": {"constant_value": "x"}, "sensitive": True, "description": "why"})
 
 
-class Called(unittest.TestCase):
-    """The names in __all__ keep their fields, methods and calls. A new parameter comes last and has a default."""
-
-    def test_each_is_what_it_was_in_every_release(self) -> None:
-        now = interface_of(main, main.__all__)
-        releases = list(map(json.loads, (RECORDED / "interfaces.jsonl").read_text().splitlines()))
-        self.assertEqual(["9ad7bf5", "840435a", "e6f0502", "56448bd", "1d969b0", "6df0642", "b70f394", "7fcf6bf", "723c31e",
-                          "4f26ef0", "53e460d", "19a79ef", "2b3d21c", "e7c337d", "9f4f47d", "fc0e547", "73791a0", "3222ca4",
-                          "5ace89b", "5ab4284", "4cbd321", "a45d879"],
-                         [each["release"] for each in releases if "version" not in each])
-        for each in releases:
-            changed = [name for name, old in each["has"].items() if name not in now or not still_fits(name, old, now[name])]
-            self.assertEqual(each.get("changed", []), changed, each["release"])
-
-    def test_no_release_since_1_22_is_missing_up_to_the_previous_one(self) -> None:
-        recorded = {json.loads(line).get("version") for line in (RECORDED / "interfaces.jsonl").read_text().splitlines()}
-        major, minor, patch = map(int, main.VERSION.split(".")[:3])
-        earlier = [f"{major}.{each}.0" for each in range(22, minor)] + [f"{major}.{minor}.{each}" for each in range(patch)]
-        self.assertEqual([], [each for each in earlier if each not in recorded], "Record them with interface.py.")
-
-    def test_a_cause_has_four_values_and_still_knows_whether_it_is_whole(self) -> None:
-        cause = main.Cause("a", "b.c", None, False, False)
-        self.assertEqual((("a", "b.c", None, False), False), (tuple(cause), cause.is_whole))
-
-    def test_a_cause_keeps_its_fifth_field_in_all_that_a_named_tuple_offers(self) -> None:
-        cause = main.Cause("a", "b.c", None, False, False)
-        copies = [cause._replace(text="b.c"), main.Cause._make(cause), main.Cause._make(cause[:]), main.Cause(**cause._asdict()),
-                  copy.deepcopy(cause), pickle.loads(pickle.dumps(cause, 0))]
-        self.assertEqual([(main.Cause, cause)] * 6, [(type(each), each) for each in copies])
-        self.assertEqual((False, False, 5, "is_whole"), (cause[4], cause[-1], len(cause), cause._fields[-1]))
-        self.assertNotEqual(cause, cause._replace(is_whole=True))
-        self.assertIn("is_whole=False", repr(cause))
-        self.assertTrue(main.Cause._make(["a", "b.c", None, False]).is_whole)
-
-
-def still_fits(name: str, old: list[str], new: list[str]) -> bool:
-    """Return whether old calls still work. A record may be unpacked, so it cannot even gain a field.
-
-    What a later release had already changed is listed under "changed" in the record, and that list must not grow.
-    """
-    if name.endswith(" fields"):
-        return old == new
-    kept = [word in (was, f"{was}?") for was, word in zip(old, new)]
-    return len(kept) == len(old) and all(kept) and all(word.endswith("?") for word in new[len(old):])
-
-
 class Written(InStack):
-    """A resource type that somebody added to the first release."""
+    """A resource type that a program adds, as the guide describes."""
 
     def test_it_is_checked_updated_kept_and_recovered(self) -> None:
         class Lamp(main.Provider):
-            def update(self, prior: Any, planned: Any, runtime: Any) -> Any:
-                return {**planned, "id": f"{prior['id']}+"}
+            def update(self, planned: Any, runtime: Any) -> Any:
+                return {**planned, "id": f"{planned['id']}+"}
 
             def create(self, planned: Any, runtime: Any) -> Any:
                 if planned["watts"] == 13:

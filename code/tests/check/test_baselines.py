@@ -34,15 +34,10 @@ class Accepting(support.InStack):
         self.assertIn("+aws_vpc.a update", baselines.faults_of(path))
         self.assertEqual(("", ""), (baselines.faults_of(path, accept=True), baselines.faults_of(path)))
 
-    def test_it_refuses_another_fingerprint_of_the_same_version(self):
+    def test_it_refuses_another_fingerprint(self):
         path = Path(self.path("case.txt"))
         path.write_text('A loss.\n\nverdict: fail\nat risk: aws_s3_bucket.a lost\n\n--- main.tf\n'
                         'resource "aws_s3_bucket" "a" { bucket = "«a¦b»" }\n', encoding="utf-8")
         self.assertEqual("", baselines.faults_of(path, accept=True))
         with mock.patch("main.identity_symbol", lambda _: "another symbol"):
-            self.assertIn("fingerprint_version", baselines.faults_of(path, accept=True))
-            next_version = baselines.main.Rule(fingerprint_version=baselines.main.FINGERPRINT_VERSION + 1)
-            with mock.patch.dict(baselines.main.FINDING_RULES, {"another-rule": next_version}):
-                self.assertIn("fingerprint_version", baselines.faults_of(path, accept=True))
-            with mock.patch.dict(baselines.main.FINDING_RULES, {"data-loss": next_version}):
-                self.assertEqual("", baselines.faults_of(path, accept=True))
+            self.assertIn("a fingerprint has changed", baselines.faults_of(path, accept=True))

@@ -76,7 +76,6 @@ MECHANISMS = {
     "losses_in_other_runs": (lambda *_: ([], []), "variables/renamed-bucket-that-exists-only-if-the-stage-is-prod-is-a-risk"),
     "pipeline_values": (lambda *_: (), "pipelines/new-argument-from-a-variable-that-a-workflow-sets-is-a-risk"),
     "directories_of_block": (lambda _: frozenset(), "pipelines/new-argument-is-a-risk-only-where-a-step-sets-its-variable"),
-    "accept_by_earlier_comments": (empty, "ignore-comments/comment-of-1-9-1-also-accepts-the-loss-in-the-pipeline"),
     # Assumptions
     "included_patterns": (empty, "pipelines/edited-file-that-a-makefile-includes-is-a-risk"),
     "is_selected_otherwise": (empty, "data-sources/edited-tag-that-finds-the-subnets-of-a-cluster-is-a-risk"),

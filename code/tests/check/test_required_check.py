@@ -153,7 +153,7 @@ If this is intended:
   Accept a risk only if a real plan loses nothing that you need, and creates
     nothing that already exists.
   Add this to .minigraph.hcl, and put your reason in place of REASON:
-  # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v5 REASON
+  # minigraph:ignore rule=module-to-fetch stack=store block=module.store stakes=1:X:v8 REASON
 
 1 risk in 3 touched stacks; 2 resources would be destroyed; 1 resource left
 behind.

@@ -167,19 +167,18 @@ class TheMarkStays(Accepted):
         self.accept({**TWO, "app/main.tf": STAGE + bucket('"${var.stage}«a¦b»"')})
         self.assertEqual("pass", self.reviewed({}, "-environment=prod")[1]["verdict"])
 
-    def test_for_the_real_plan_of_the_same_change(self):
+    def test_for_the_real_plan_of_the_same_change_but_only_with_its_history(self):
         self.accept(LOSS)
         change = {"actions": ["delete", "create"], "before": {"bucket": "a", "id": "a"}, "after": {"bucket": "b"},
                   "replace_paths": [["bucket"]]}
-        for name, verdict in (("a", "pass"), ("other", "fail")):
-            change["before"]["bucket"] = name
-            written = {"address": "aws_s3_bucket.a", "mode": "managed", "type": "aws_s3_bucket", "name": "a",
-                       "expressions": {"bucket": {"constant_value": "b"}}}
-            self.files({"app/plan.json": json.dumps({
-                "format_version": "1.2", "resource_changes": [{"address": "aws_s3_bucket.a", "change": change}],
-                "configuration": {"root_module": {"resources": [written]}}})})
+        written = {"address": "aws_s3_bucket.a", "mode": "managed", "type": "aws_s3_bucket", "name": "a",
+                   "expressions": {"bucket": {"constant_value": "b"}}}
+        self.files({"app/plan.json": json.dumps({
+            "format_version": "1.2", "resource_changes": [{"address": "aws_s3_bucket.a", "change": change}],
+            "configuration": {"root_module": {"resources": [written]}}})})
+        for words, verdict in ((["-since=HEAD"], "pass"), ([], "fail")):
             with mock.patch.object(self, "directory", self.path("app")):
-                self.assertEqual(verdict, json.loads(self.run_main("review", "-json", "-plan=plan.json").out)["verdict"])
+                self.assertEqual(verdict, json.loads(self.run_main("review", "-json", "-plan=plan.json", *words).out)["verdict"])
 
     def test_whatever_words_a_reason_has(self):
         failing = "locals {\n  a = «1¦2»\n}\n" + block("aws_vpc.a", "cidr_block = [0, 1][local.a]", "count = length(var.stage)")
@@ -198,7 +197,7 @@ class TheMarkStays(Accepted):
 
 
 def earlier(words, count=1, version=""):
-    """Return a new comment with a fingerprint that we cannot verify."""
+    """Return a new comment with a fingerprint that matches nothing."""
     return f"«¦# minigraph:ignore {words} stakes={count}:abcdef{version} It is empty.\n»"
 
 
@@ -206,102 +205,37 @@ def renamed(name, *lines):
     return block(f"aws_s3_bucket.{name}", f'bucket = "«{name}¦{name}2»"', *lines)
 
 
-class AnEarlierFingerprint(Accepted):
+class OnlyTheFingerprintCounts(Accepted):
 
     def verdict(self, text, **more):
         return self.change({"app/main.tf": text, **more})["verdict"]
 
-    def test_it_accepts_at_its_place_and_the_report_has_the_current_comment(self):
-        current, = offers_in(self.change({"app/main.tf": renamed("a")}))
-        answer = self.change({"app/main.tf": earlier("rule=data-loss") + renamed("a")})
-        self.assertEqual(("pass", current), (answer["verdict"], answer["accepted"][0]["current_comment"]))
-        for words in ((), ("-format=markdown",), ("-format=sarif",)):
-            self.assertRegex(self.printed(*words), r"from an earlier release.*:v5 REASON")
-
-    def test_but_not_at_another_block_unless_it_names_that(self):
-        self.assertEqual("fail", self.verdict(earlier("rule=data-loss") + block("aws_vpc.v") + renamed("a")))
-        self.assertEqual("pass", self.verdict(earlier("block=aws_s3_bucket.a") + block("aws_vpc.v") + renamed("a")))
-
-    def test_its_filters_count(self):
-        for words in ("environment=prod", "stack=other", "instance=aws_s3_bucket.b"):
-            self.assertEqual("fail", self.verdict(earlier(words) + renamed("a")), words)
-
-    def test_its_count_is_a_limit(self):
-        self.assertEqual("pass", self.verdict(earlier("rule=data-loss", 2) + renamed("a", "count = 2")))
-        self.assertEqual("fail", self.verdict(earlier("rule=data-loss", 2) + renamed("a", "count = 3")))
-        self.assertIn("app/main.tf:1 has expired", self.printed())
-
-    def test_only_one_for_too_many_to_list_reaches_the_other_blocks_with_its_cause(self):
-        text = "".join(block(f"aws_s3_bucket.{name}", f'bucket = "{name}${{local.v}}"') for name in "abcdefg")
-        for count, verdict in ((7, "pass"), (6, "fail")):
-            self.assertEqual(verdict, self.verdict(earlier("rule=data-loss", count) + text + 'locals { v = "«1¦2»" }\n'))
-
-    def test_a_resource_counts_once_in_each_environment(self):
-        files = {f"app/{name}.tfvars": f'stage = "{name}"' for name in ("dev", "prod")}
-        text = block("aws_s3_bucket.a", 'bucket = "«a¦b»${var.stage}"') + STAGE
-        self.assertEqual(["fail", "pass"], [self.verdict(earlier("rule=data-loss", count) + text, **files) for count in (1, 2)])
-
-    def test_one_in_the_settings_uses_up_its_count(self):
-        comments = [earlier("stack=app").replace("abcdef", mark) for mark in ("aaaaaa", "bbbbbb")]
-        self.assertEqual(["fail", "pass"], [self.verdict(renamed("a") + renamed("b"), **{".minigraph.hcl": "".join(comments[:n])})
-                                            for n in (1, 2)])
-
-    def test_an_instance_does_not_stand_for_a_block_whose_instances_are_unknown(self):
-        text = block("aws_s3_bucket.a", 'for_each = «toset(["x", "y"])¦var.stage»', "bucket = each.key") + STAGE
-        self.assertEqual("risk", self.verdict(earlier("instance=aws_s3_bucket.a[x]") + text))
-
-    def test_beside_a_plan_it_may_be_a_merged_one_so_it_has_to_match(self):
+    def test_one_that_matches_accepts_whatever_its_version(self):
         offer, = offers_in(self.change({"app/main.tf": renamed("a")}))
-        comment = offer.replace(":v5 REASON", " It is empty.\n")
-        for name, verdict in (("a", "pass"), ("later", "fail")):
-            change = {"actions": ["delete", "create"], "before": {"bucket": name}, "after": {"bucket": "b"}}
-            self.files({"app/main.tf": comment + block("aws_s3_bucket.a", 'bucket = "b"'), "app/plan.json": json.dumps({
-                "format_version": "1.2", "resource_changes": [{"address": "aws_s3_bucket.a", "change": change}],
-                "configuration": {"root_module": {"resources": [
-                    {"address": "aws_s3_bucket.a", "mode": "managed", "type": "aws_s3_bucket", "name": "a"}]}}})})
-            with mock.patch.object(self, "directory", self.path("app")):
-                self.assertEqual(verdict, json.loads(self.run_main("review", "-json", "-plan=plan.json").out)["verdict"])
-
-    def test_a_risk_stands_in_for_a_loss_but_another_rule_does_not(self):
-        self.assertEqual("pass", self.verdict(earlier("rule=unknown-type") + renamed("a")))
-        for rule in ("hidden-dependency", "invalid"):
-            self.assertEqual("fail", self.verdict(earlier(f"rule={rule}") + renamed("a")))
-
-    def test_an_instance_stands_for_the_risk_of_its_block(self):
-        text = block("aws_s3_bucket.a", "count = 1", 'bucket = "«a¦b»${var.stage}"') + DEFAULT
-        script = {"deploy.sh": "TF_VAR_stage=prod terraform apply\n"}
-        self.assertEqual("pass", self.verdict(earlier("instance=aws_s3_bucket.a[0]") + text, **script))
-
-    def test_one_in_the_settings_means_what_those_at_blocks_leave(self):
-        settings = {".minigraph.hcl": earlier("stack=app").replace("abcdef", "fedcba")}
-        self.assertEqual("pass", self.verdict(earlier("rule=data-loss") + renamed("a") + renamed("b"), **settings))
-
-    def test_one_of_a_merged_change_does_not_come_back_with_another_reason(self):
-        self.assertEqual("fail", self.verdict("# minigraph:ignore stakes=1:abcdef It «was¦is» empty.\n" + renamed("a")))
-
-    def test_it_needs_a_reason(self):
-        self.assertEqual("fail", self.verdict(earlier("rule=data-loss").replace("It is empty.", "REASON") + renamed("a")))
-
-    def test_the_checksum_of_an_edit_is_one_too(self):
-        self.assertEqual("pass", self.verdict("«¦# minigraph:ignore rule=module-to-fetch edit=56a5a2 It is empty.\n»" + REMOTE))
-        self.assertIn("from an earlier release", self.printed())
-
-    def test_it_has_to_match_if_its_rule_has_kept_its_fingerprints(self):
-        offer, = offers_in(self.change({"app/main.tf": renamed("a")}))
-        for version in (":v2", ":v3", ":v4"):
+        for version in ("", ":v2", ":v5", ":v8"):
             printed = re.sub(r":v\d+ REASON", f"{version} It is empty.", offer)
-            answer = self.change({"app/main.tf": f"«¦{printed}\n»" + renamed("a")})
-            self.assertEqual(("pass", None), (answer["verdict"], answer["accepted"][0].get("current_comment")))
-            self.assertEqual("fail", self.verdict(earlier("rule=data-loss", 1, version) + renamed("a")))
-        self.assertEqual("pass", self.verdict(earlier("rule=assumption", 1, ":v4") + renamed("a")))
+            self.assertEqual("pass", self.verdict(f"«¦{printed}\n»" + renamed("a")), version)
 
-    def test_one_that_matches_in_part_accepts_the_rest_of_that_decision_up_to_its_count(self):
+    def test_one_that_does_not_match_has_expired_whatever_its_version_and_filters(self):
+        for words in ("rule=data-loss", "rule=unknown-type", "block=aws_s3_bucket.a", ""):
+            for version in ("", ":v4", ":v8"):
+                self.assertEqual("fail", self.verdict(earlier(words, 1, version) + renamed("a")))
+                self.assertIn("app/main.tf:1 has expired", self.printed())
+
+    def test_also_in_the_settings_and_in_the_form_of_an_edit(self):
+        self.assertEqual("fail", self.verdict(renamed("a"), **{".minigraph.hcl": earlier("stack=app")}))
+        self.assertEqual("risk", self.verdict("«¦# minigraph:ignore rule=module-to-fetch edit=56a5a2 It is empty.\n»" + REMOTE))
+
+    def test_also_beside_a_placeholder_of_a_pipeline(self):
+        placeholder = {"app/terraform.tfvars": 'stage = "#{STAGE}#"'}
+        self.assertEqual("fail", self.verdict(earlier("rule=possible-loss", 1, ":v5") + renamed("a") + STAGE, **placeholder))
+
+    def test_one_that_matches_in_part_accepts_only_that_part(self):
         text = block("aws_s3_bucket.a", 'bucket = "«a¦b»-${var.stage}"') + STAGE
         files = {f"app/{name}.tfvars": f'stage = "{name}"' for name in ("dev", "prod")}
         offer, = offers_in(self.change({"app/main.tf": text, **files}))
-        for count, verdict in ((2, "pass"), (1, "fail")):
-            printed = re.sub(r"stakes=2:(\w+),\w+:v\d+ REASON", rf"stakes={count}:\1,abcdef It is empty.", offer)
-            self.assertEqual(verdict, self.change({"app/main.tf": f"«¦{printed}\n»{text}", **files})["verdict"])
+        printed = re.sub(r"stakes=2:(\w+),\w+:v\d+ REASON", r"stakes=2:\1,abcdef It is empty.", offer)
+        self.assertEqual("fail", self.verdict(f"«¦{printed}\n»{text}", **files))
 
     def test_one_that_matches_accepts_nothing_else(self):
         offer, = offers_in(self.change({"app/main.tf": renamed("a")}))
@@ -309,10 +243,43 @@ class AnEarlierFingerprint(Accepted):
         self.assertEqual("pass", self.verdict(renamed("a"), **settings))
         self.assertEqual("fail", self.verdict(renamed("a") + renamed("b"), **settings))
 
-    def test_the_current_version_has_to_match_and_a_later_one_asks_for_an_upgrade(self):
-        for version, remark in ((":v5", "has expired"), (":v99", "is from a later release. Upgrade")):
-            self.assertEqual("fail", self.verdict(earlier("rule=data-loss", 1, version) + renamed("a")))
-            self.assertIn(f"app/main.tf:1 {remark}", self.printed())
+    def test_one_of_a_later_version_asks_for_an_upgrade(self):
+        offer, = offers_in(self.change({"app/main.tf": renamed("a")}))
+        self.assertEqual("fail", self.verdict("«¦" + offer.replace(":v8 REASON", ":v9 It is empty.\n»") + renamed("a")))
+        self.assertIn("app/main.tf:1 is from a later release. Upgrade", self.printed())
+
+
+class WithoutHistoryACommentAcceptsOneLoss(Accepted):
+    """Without -since, a comment may have been merged long ago."""
+
+    OLD = {"id": "db", "identifier": "db", "engine": "mysql", "password": "walnut", "instance_class": "small"}
+
+    def answer(self, comment="", before=(), forced="engine", **more):
+        change = {"actions": ["delete", "create"], "before": self.OLD | dict(before), "after": self.OLD | {forced: "new"},
+                  "replace_paths": [[forced]], **more}
+        resource = {"address": "aws_db_instance.a", "mode": "managed", "type": "aws_db_instance", "name": "a"}
+        self.files({"main.tf": comment + block("aws_db_instance.a"), "plan.json": json.dumps({
+            "format_version": "1.2", "resource_changes": [{**resource, "change": change}],
+            "configuration": {"root_module": {"resources": [resource]}}})})
+        return json.loads(self.run_main("review", "-json", "-plan=plan.json").out)
+
+    def comment(self, **plan):
+        offer, = offers_in(self.answer(**plan))
+        return offer.replace("REASON", "It is empty.\n")
+
+    def test_it_accepts_this_loss_also_after_drift_of_another_argument(self):
+        for before in ({}, {"instance_class": "large"}):
+            self.assertEqual("pass", self.answer(self.comment(), before)["verdict"])
+
+    def test_but_not_that_of_a_successor_with_the_same_name(self):
+        for later in ({"before": {"engine": "postgres"}}, {"before": {"id": "db-2"}}, {"forced": "identifier"}):
+            self.assertEqual("fail", self.answer(self.comment(), **later)["verdict"], later)
+
+    def test_no_secret_is_in_its_fingerprint(self):
+        marked = {"before_sensitive": {"engine": True}}
+        for name, more in (("password", {}), ("engine", marked)):
+            first, second = (self.comment(forced=name, before={name: value, "id": value}, **more) for value in ("one", "two"))
+            self.assertEqual(first, second)
 
 
 class OtherComments(Accepted):

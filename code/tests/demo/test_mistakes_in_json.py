@@ -140,12 +140,12 @@ class ASyntaxErrorPointsToWhereTheUserHasToEdit(InTheDemo):
     def braces(self, text):
         """Yield where each closing brace is, with its line and the line of its opening brace."""
         opened = []
-        for brace in main.braces_in(text):
-            line = text.count("\n", 0, brace.position) + 1
-            if brace.sign == "{":
+        for token in main.JSON_TOKEN.finditer(text):
+            line = text.count("\n", 0, token.start()) + 1
+            if token[0] == "{":
                 opened.append(line)
-            else:
-                yield brace.position, line, opened.pop()
+            elif token[0] == "}":
+                yield token.start(), line, opened.pop()
 
     def test_for_each_brace_that_is_missing_or_too_many(self):
         for text in (DEMO, json.dumps(json.loads(DEMO), indent="\t")):

@@ -13,6 +13,8 @@ a command that fails, and a screenshot.
 """
 from __future__ import annotations
 
+import contextlib
+import io
 import json
 import os
 import py_compile
@@ -24,6 +26,7 @@ import textwrap
 import unittest
 from pathlib import Path
 from typing import Any, Sequence
+from unittest import mock
 
 import cases
 import pictures
@@ -327,6 +330,15 @@ class Additions(unittest.TestCase):
             self.assertIn("only waits. See rules.md#unused-wait", self.said(name, "review", "-format=sarif"))
             support.write(name, ".minigraph.hcl", 'rule "unused-wait" { enabled = false }\n')
             self.assertIn('"findings": []', self.said(name, "review", "-json"))
+
+    def test_the_same_rule_works_in_looks_without_an_edit(self) -> None:
+        space = dict(vars(main))
+        exec(next(each.text for each in blocks(GUIDE.read_text(encoding="utf-8")) if "def unused_waits" in each.text), space)
+        with support.temporary_directory() as name, mock.patch.object(main, "LOOKS", (*main.LOOKS, space["unused_waits"])):
+            support.write(name, "main.tf", 'resource "aws_ses_domain_identity_verification" "a" {}\n')
+            with contextlib.redirect_stdout(io.StringIO()) as printed:
+                self.assertEqual(2, main.main([f"-chdir={name}", "review"]))
+        self.assertIn("Nothing waits for", printed.getvalue())
 
     def test_the_new_rule_finds_its_pair(self) -> None:
         with support.temporary_directory() as name:

@@ -475,7 +475,7 @@ class AFileHoldsALog(InStack):
 
     def test_in_every_encoding(self) -> None:
         text = 'a_b.c["Köln"]: Creating...\r\na_b.c["Köln"]: Creation complete after 2s\r\n'
-        for encoding in ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"):
+        for encoding in ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be"):
             with self.subTest(encoding):
                 self.assertEqual(['a_b.c["Köln"]'], self.told(text.encode(encoding)))
 

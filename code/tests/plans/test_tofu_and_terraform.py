@@ -111,10 +111,3 @@ class AsTheRealOnesDo(Stacks):
     def test_an_encrypted_state_is_called_one(self):
         self.files({"main.tf": PAIR, "terraform.tfstate": {"encrypted_data": "AAAA"}})
         self.assertIn("encrypted", self.refused("order", "-destroy"))
-
-    def test_a_rule_of_release_840435a_means_the_same_by_name_and_by_position(self):
-        start = "x", "a_b", "a_c", "a_d", ""
-        for row in (main.Hidden(*start, "user_data", "s3", True),
-                    main.Hidden(*start, only_with="user_data", about="s3", each=True)):
-            row = main.row_of_840435a(row)
-            self.assertEqual(("user_data", "s3", True, ""), (row.only_with, row.needed_says, row.each, row.also))

@@ -309,10 +309,10 @@ class Places(unittest.TestCase):
 
     TEXT = '{"locals": {\n\t"x": [1,\r\n  {"k": "v"}\n]}}'
 
-    def place(self, *path: Any, near: str = "") -> main.Place:
+    def place(self, *path: Any) -> main.Place:
         """Return the place of what a path leads to in the text."""
         block = main.Block("", "file", main.read_json(self.TEXT), main.Spot("a.json"))
-        spot = main.spot_inside(block, path)._replace(near=near)
+        spot = main.spot_inside(block, path)
         found: main.Place = main.placed([main.Diagnostic("x", spot=spot)], {"a.json": self.TEXT})[0].place
         return found
 
@@ -321,9 +321,6 @@ class Places(unittest.TestCase):
 
     def test_what_is_missing_is_missing_at_the_closing_brace(self) -> None:
         self.assertEqual(("a.json", 4, 2), self.place("locals", "}")[:3])
-
-    def test_a_text_is_looked_for_from_there_on(self) -> None:
-        self.assertEqual(("a.json", 3, 9), self.place("locals", near='"v"')[:3])
 
     def test_diagnostics_come_once_sorted_by_file_and_line(self) -> None:
         spots = [main.Spot("b"), main.Spot("a", 25), main.Spot("a", 1), main.Spot("a", 1)]

@@ -100,11 +100,6 @@ class AJournal(AfterAKill):
         with mock.patch("main.take_lock", side_effect=OSError(errno.ENOLCK, "No locks available")):
             self.assertIn("0 added", self.done("apply", "-lock=false"))
 
-    def test_a_program_that_imports_minigraph_gets_the_state_and_the_messages(self):
-        self.killed(FILE)
-        state, remarks = main.recover(self.path(JOURNAL), b"", main.Runtime(None, None, self.directory))
-        self.assertEqual((["local_file.f"], "steps that had ended: 0"), ([*state.objects], remarks[0]))
-
     def test_that_of_another_state_is_refused(self):
         self.root(block("terraform_data.a"))
         self.done("apply")

@@ -1,10 +1,8 @@
 """The report on a change is read in ten seconds, and its causes are those that force."""
 from __future__ import annotations
 
-import copy
 import json
 import os
-import pickle
 import re
 from unittest import mock
 
@@ -325,32 +323,3 @@ class AFindingKeepsThePartsOfItsWords(Specs):
     def test_a_full_stop_in_a_name_does_not_end_its_first_sentence(self):
         self.root(block("locals", 'm = { "Mr. X" = 1, "Mr. X" = 2 }'))
         self.assertIn('    The key "Mr. X" is written twice in one map of local.m\n', self.told("review"))
-
-    def test_programs_get_eight_plain_values_that_they_can_copy_and_store(self):
-        self.root(self.TWO)
-        survey = main.Survey(*main.config_graph(main.load_config(self.directory)))
-        finding, _ = (each for look in main.LOOKS for _, each in look(survey))
-        for each in (finding, copy.deepcopy(finding), pickle.loads(pickle.dumps(finding))):
-            self.assertEqual([str] * 7 + [int], [*map(type, each)])
-            self.assertEqual("depends_on = [aws_iam_role_policy.p]", each.advice)
-        self.assertEqual(f"{finding.message} More.", finding.followed_by("More.").message)
-
-    def test_a_program_may_add_an_object_without_a_hash_and_give_it_several_sentences(self):
-        class Look:
-            __hash__ = None
-
-            def __call__(self, survey):
-                message = copy.deepcopy(main.Message("It is late", "Very late.", "Ask why."))
-                yield main.Spot("main.tf"), main.Finding("r", "warning", "a", "b", message, "")
-        self.root(block("aws_vpc.a"))
-        with mock.patch.object(main, "LOOKS", (*main.LOOKS, Look())):
-            [finding] = json.loads(self.told("review", "-json"))["findings"]
-        self.assertEqual("It is late. Very late. Ask why.", finding["message"])
-
-    def test_a_plain_text_from_another_program_is_shown_whole(self):
-        finding = main.Finding("r", "warning", "a", "b", "It is late. Very", "Hurry up.")
-        self.root(block("aws_vpc.a"))
-        with mock.patch.object(main, "LOOKS", (*main.LOOKS, lambda survey: [(main.Spot("main.tf"), finding)])):
-            self.assertIn("    It is late. Very\n    -> Hurry up.\n", self.told("review"))
-            self.assertEqual([finding._replace(file=self.path("main.tf"), line=1)._asdict()],
-                             json.loads(self.told("review", "-json"))["findings"])

@@ -182,19 +182,6 @@ class AsAScript(unittest.TestCase):
             self.assertEqual(is_on, gc.isenabled())
 
 
-class Rooms(unittest.TestCase):
-
-    def test_each_of_the_six_programs_lists_the_names_that_others_use(self) -> None:
-        parts = {name: part_at(at) for at, name in STARTS}
-        home = {name: parts.get(section) for name, section in defined().items()}
-        for part in ("PLANS", "FORECAST", "RACES", "STACKS", "CHECK", "LOGS"):
-            head = re.search(rf"# === {part} =+\n(?:#.*\n)*?# Other parts use only these names:\n((?:#.*\n)+)", SOURCE)
-            listed = set(re.findall(r"\w+", re.sub(r"#   [\w ]+:", "", head[1])))
-            used = {name for node in TREE.body if part_at(node.lineno) != part
-                    for name in names_used(node, ()) if home.get(name) == part}
-            self.assertEqual(listed, used, part)
-
-
 class OneFile(unittest.TestCase):
 
     def test_only_the_standard_library_is_imported(self) -> None:

@@ -7,7 +7,7 @@ import unittest
 from support import CODE, main
 
 OF_ERRORS = {"provider-settings"}  # facts about an error, which are no findings of a review
-PLACES = {"FindingFacts": 0, "finding_from": 1, "rule_named": 0, "fingerprint_version": 0}
+PLACES = {"FindingFacts": 0, "finding_from": 1, "rule_named": 0}
 
 
 def texts_in(node):

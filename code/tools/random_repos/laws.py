@@ -28,7 +28,6 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from random import Random
-from types import ModuleType
 from typing import Any, NamedTuple
 
 from applying import create
@@ -85,11 +84,11 @@ def write(top: Path, change: Change) -> None:
             path.symlink_to(links[name]) if name in links else path.write_text(files[name])
 
 
-def answer_of(top: Path, change: Change, *options: str, program: ModuleType = main) -> dict[str, Any]:
+def answer_of(top: Path, change: Change, *options: str) -> dict[str, Any]:
     write(top, change)
     printed = io.StringIO()
     with contextlib.redirect_stdout(printed), contextlib.redirect_stderr(io.StringIO()):
-        program.main([f"-chdir={top}", "diff", "old", "new", "-json", *options])
+        main.main([f"-chdir={top}", "diff", "old", "new", "-json", *options])
     return json.loads(printed.getvalue() or '{"verdict": "fail", "stakes": []}')
 
 

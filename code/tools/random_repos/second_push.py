@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Pastes what the check prints, pushes once more, and asks again.
 
-    python3 code/tools/random_repos/second_push.py [FIRST_SEED COUNT] [--keep DIRECTORY] [--printed-by COMMIT]
+    python3 code/tools/random_repos/second_push.py [FIRST_SEED COUNT] [--keep DIRECTORY]
 
 Each story is a drawn change, beside the two stacks of sites.py. Its first push also edits a cell of
 those. One round of pasting has to turn it green. Then it goes on in three ways:
@@ -11,7 +11,7 @@ those. One round of pasting has to turn it green. Then it goes on in three ways:
     3. Something harmless is pushed, and the check is asked in another directory.
 
 The first two have to be stopped, and the third must pass. It prints each fault and the totals, and the
-exit status is 1 if there is one. With --printed-by, the pasted comments are those of an earlier release.
+exit status is 1 if there is one.
 """
 from __future__ import annotations
 
@@ -24,19 +24,14 @@ from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random
-from types import ModuleType
 
 from choices import Draw, block
 from drawing import Revision
 from following import paste, stops_in
 from judging import Entry
 from laws import SETTINGS, Change, answer_of, change_of, formatted, places_with_resources, store, write
-from respelling import main
 from sites import CELLS, NOTE, Cell, drawn_sites, with_edit
 from topics import ROUND
-
-import workshop  # noqa: F401
-from interface import release_at
 
 
 def neighbours(first: Cell) -> dict[str, list[Cell]]:
@@ -79,7 +74,7 @@ def with_pastes(top: Path, change: Change, answer: Entry) -> tuple[Change, int]:
     return change.plus({}, texts), len({(each["file"], each["line"], each["text"]) for each in offers})
 
 
-def story(seed: int, scratch: Path, printer: ModuleType = main) -> Iterator[tuple[str, str, Change]]:
+def story(seed: int, scratch: Path) -> Iterator[tuple[str, str, Change]]:
     """Yield each push of a story: its name, what is wrong with its answer or "", and itself."""
     chance = Random(seed)
     draw = Draw(str(seed), ROUND[seed % len(ROUND)], scratch)
@@ -99,7 +94,7 @@ def story(seed: int, scratch: Path, printer: ModuleType = main) -> Iterator[tupl
     for new in (Revision(draw, old.some_edits()).make(), old):
         plain = beside_sites(change_of(old, new))
         change = plain._replace(new=with_edit(plain.new, first))
-        answer = answer_of(top, change, program=printer)
+        answer = answer_of(top, change)
         stops = stops_in(answer).values() if "changes" in answer else [[]]
         if all(any(each["accepts"] for each in offers) for offers in stops):
             break
@@ -130,14 +125,12 @@ def run() -> int:
     parser.add_argument("first", metavar="FIRST_SEED", type=int, nargs="?", default=0)
     parser.add_argument("count", metavar="COUNT", type=int, nargs="?", default=len(ROUND))
     parser.add_argument("--keep", metavar="DIRECTORY", type=Path, help="write each push with a wrong answer there")
-    parser.add_argument("--printed-by", metavar="COMMIT", help="paste the comments of this release")
     options = parser.parse_args()
-    printer = release_at(options.printed_by) if options.printed_by else main
     totals: Counter[tuple[str, bool]] = Counter()
     for seed in range(options.first, options.first + options.count):
         with tempfile.TemporaryDirectory() as scratch:
             os.environ["XDG_CACHE_HOME"] = scratch
-            for name, fault, change in story(seed, Path(scratch).resolve(), printer):
+            for name, fault, change in story(seed, Path(scratch).resolve()):
                 kind = "second losses" if name.startswith("a loss") else "first pushes" if name.startswith(
                     ("the first", "pasting")) else "harmless pushes"
                 totals[kind, bool(fault)] += 1

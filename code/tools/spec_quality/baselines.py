@@ -21,7 +21,7 @@ A folder that .gitmodules names is a submodule.
 
 Below the files stands what each stage has produced, and in the folder `reports` the pull request comment too.
 --accept rewrites that part, and never the head.
-It refuses another fingerprint until its rule has a higher fingerprint_version.
+It refuses another fingerprint, since the comments in open pull requests would expire.
 It also refuses a report that prints a file and a line which neither revision has.
 """
 from __future__ import annotations
@@ -50,8 +50,8 @@ from runner import CODE, memory
 
 FOLDER = CODE / "tests" / "check" / "baselines"
 RECORDED = "\n=== recorded by baselines.py --accept\n"
-CHANGED_FINGERPRINT = ("a fingerprint has changed, so comments in open pull requests would lapse. Give its rule the next version"
-                       " as fingerprint_version. If you have edited the files of the case, delete its recorded part.")
+CHANGED_FINGERPRINT = ("a fingerprint has changed, so comments in open pull requests would lapse. If that is intended, or you"
+                       " have edited the files of the case, delete its recorded part.")
 EDIT = re.compile(r"«(.*?)¦(.*?)»", re.DOTALL)
 PLACE = re.compile(r"([\w./-]+\.(?:tf|tofu|tfvars|hcl|json|ya?ml)):(\d+)\b")
 Facts = dict[str, list[str]]  # the lines for each key of a head
@@ -197,11 +197,11 @@ def run_check(options: list[str]) -> tuple[Facts, str]:
 
 
 def has_other_fingerprints(then: str, now: str) -> bool:
-    """Return whether a report offers new fingerprints in place of one that is said to be verifiable."""
+    """Return whether a report offers new fingerprints in place of an old one."""
     old, new = ([main.IgnoreComment("", 0, text) for text in re.findall(r"minigraph:ignore .*? stakes=\S+", each)]
                 for each in (then, now))
     old_marks, new_marks = ({mark for each in side for mark in each.marks} for side in (old, new))
-    return bool(new_marks - old_marks) and any(each.is_verifiable and not new_marks.issuperset(each.marks) for each in old)
+    return bool(new_marks - old_marks) and any(not new_marks.issuperset(each.marks) for each in old)
 
 
 def absent_places(case: Case, report: str) -> list[str]:
