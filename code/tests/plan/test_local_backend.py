@@ -9,7 +9,7 @@ from unittest import mock
 from engine import Engine, output, thing
 from features import needs_modes
 from native import block
-from support import files_left_in, main, unwrapped
+from support import main, unwrapped
 
 STACK = thing("a") + output("id", "terraform_data.a.id")
 
@@ -80,7 +80,7 @@ class ThePathMayBeComputed(Engine):
 
     def test_a_saved_plan_goes_to_the_state_that_it_was_made_for(self):
         self.done("plan", "-var=stage=prod", "-out=p")
-        self.assertEqual(files_left_in(self.path("states")), [])
+        self.assertNotIn("states", self.names())
         self.done("apply", "p")
         self.assertTrue(os.path.exists(self.path("states/prod.tfstate")))
 
@@ -370,13 +370,13 @@ class NothingIsLost(Engine):
         self.assertEqual(self.state("b")["resources"][0]["owner"], {"team": "shop"})
 
     def test_a_full_disk_leaves_the_last_backup_whole(self):
-        def half(file, other, size):
+        def half(file, other):
             other.write(b"{")
             raise OSError(28, "No space left on device")
         self.applied(STACK)
         self.done("taint", "terraform_data.a")
         before = self.names(), self.text("terraform.tfstate.backup")
-        with mock.patch.object(main.StateFile, "copy_to", half):
+        with mock.patch.object(main, "copy_mode", half):
             self.refused("untaint", "terraform_data.a")
         self.assertEqual((self.names(), self.text("terraform.tfstate.backup")), before)
 

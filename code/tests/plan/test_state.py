@@ -97,7 +97,7 @@ class ValuesThereAndBack(unittest.TestCase):
         state = State()
         state.outputs["o"] = OutputValue("\ud800")
         with tempfile.TemporaryDirectory() as directory, main.StateFile(f"{directory}/s", "test") as file:
-            file.write(state)
+            file.save(state)
             self.assertIn(b'"value": "?"', file.read())
 
     def test_elements_of_keepers_that_are_no_text_are_read_as_text(self) -> None:

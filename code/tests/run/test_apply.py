@@ -199,7 +199,7 @@ class StillRunning(InDirectory):
         runtime = Runtime(lambda asked: self.assertTrue(done.wait(PATIENCE)), lambda: 0.0, self.directory)
         config = main.plannable(main.load_config(self.directory))
         evaluation = main.Evaluation(config)
-        plan = main.make_plan(config, main.read_state(file.read().decode(), ""), PlanOptions(verb),
+        plan = main.make_plan(config, file.load(runtime).state, PlanOptions(verb),
                               lambda address, key, instance: instance.attributes, evaluation)
         apply = main.Apply(plan, evaluation, file, runtime, emit, main.Stop())
         apply.clock = clock

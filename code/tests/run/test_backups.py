@@ -113,5 +113,5 @@ class AnEditorThatSavesTheState(WithAKilledApply):
             self.assertIn("was adopted", self.recovered())
 
     def test_does_so_if_it_drops_the_mark(self):
-        self.files({STATE: self.text().rstrip() + "\n\n"})
+        self.files({STATE: self.text().strip() + "\n\n"})
         self.assertIn("Ignored", self.recovered())

@@ -19,6 +19,17 @@ from support import main, unwrapped
 STACK = block('variable "n"', "default = 2") + thing("a", "count = var.n", 'input = format("%900d", count.index)')
 
 
+def failing_last_write():
+    """Let each write of the state file fail, except for those of a run that goes on."""
+    write = main.StateFile.write
+
+    def fail(file, text):
+        if next(main.pieces_of(text), b"").startswith(b"{"):
+            raise OSError(errno.EIO, "Input/output error")
+        write(file, text)
+    return mock.patch.object(main.StateFile, "write", fail)
+
+
 class Disk:
     """Stands in for open() in main.py. ``room`` says how many bytes of a write the disk takes."""
 
@@ -35,7 +46,7 @@ class Disk:
         file.disk = self
         if not buffering:
             return file
-        return io.BufferedWriter(file) if mode == "wb" else io.BufferedRandom(file)
+        return io.BufferedRandom(file) if mode == "a+b" else io.BufferedWriter(file)
 
 
 class FileOnDisk(io.FileIO):
@@ -143,7 +154,7 @@ class AWriteThatFails(Engine):
                 break
 
     def test_in_a_recovery_says_that_the_journal_still_has_the_objects(self):
-        with mock.patch.object(main.StateFile, "write", side_effect=OSError(errno.EIO, "Input/output error")):
+        with failing_last_write():
             self.refused("apply", "-var=n=5")
             for words in (("apply",), ("state", "rm", "terraform_data.a[0]")):
                 self.assertRegex(unwrapped(self.refused(*words)), "(?s)nput/output error.*tfstate.journal has.*minigraph refresh")
@@ -155,7 +166,8 @@ class ASignalWaitsUntilTheStateFileIsWhole(Engine):
 import sys
 signal.signal({number}, signal.SIG_DFL)  # a job in the background ignores some
 def send(frame, event, called):
-    if event == "c_return" and called.__name__ == "truncate":
+    text = event == "c_return" and called.__name__ == "truncate" and frame.f_back and frame.f_back.f_back
+    if text and text.f_back.f_code.co_name == "refill" and next(main.pieces_of(text.f_back.f_locals["text"]))[:1] == b"{{":
         sys.setprofile(None)
         os.kill(os.getpid(), {number})
 sys.setprofile(send)
@@ -178,7 +190,7 @@ sys.setprofile(send)
             self.assertEqual(3, self.count(), number)
             self.interrupted(number, "state", "rm", "terraform_data.a[2]")
             self.assertEqual(2, self.count(), number)
-            with mock.patch.object(main.StateFile, "write", side_effect=OSError(errno.EIO, "Input/output error")):
+            with failing_last_write():
                 self.refused("apply", "-var=n=4")
             self.assertNotIn("nothing was changed", self.interrupted(number, "apply"))
             self.assertEqual(4, self.count(), number)

@@ -52,6 +52,9 @@ class DuringAnApply(Engine):
         answers = iter([False] * times)
         self.patches.enter_context(mock.patch("main.take_lock", lambda *_, **__: next(answers, True)))
 
+    def directory_backups(self):
+        return [name for name in self.names() if name.endswith(".backup") and name != f"{STATE}.backup"]
+
     def assert_saved(self, ran):
         self.assertEqual((0, ""), (ran.status, ran.err))
         self.assertEqual(("local_file.f a b", "}\n", False), (self.held(), self.text()[-2:], JOURNAL in self.names()))
@@ -59,7 +62,8 @@ class DuringAnApply(Engine):
     def assert_named_and_not_promised(self, ran):
         told = unwrapped(ran.err)
         self.assertEqual(1, ran.status)
-        self.assertIn("lacks these steps: create local_file.f, create terraform_data.b.", told)
+        [kept] = self.directory_backups()
+        self.assertEqual((True, "local_file.f a b"), (kept in told, self.held(f"-state={kept}")))
         self.assertIn("local_file.f: that run wrote f.txt, which stays and is not managed", told)
         self.assertEqual([], [words for words in (PROMISE, "goes on from there") if words in told])
 
@@ -83,7 +87,8 @@ class AFileWithTheSameTextGetsTheWork(DuringAnApply):
         for edit in (str, str.rstrip, lambda text: text + "\n\n"):
             with self.subTest(edit(self.committed)[-3:]):
                 self.setUp()
-                self.before(main.StateFile, "write", lambda: shutil.copytree(self.directory, self.path("killed")))
+                self.before(main.StateFile, "write", lambda: shutil.rmtree(self.path("killed"), True) or
+                            shutil.copytree(self.directory, self.path("killed")))
                 self.apply(edit)
                 self.assertEqual("local_file.f a b", self.held(f"-state=killed/{STATE}"))
 
@@ -108,17 +113,14 @@ class AnyOtherFileIsLeftAlone(DuringAnApply):
         def leave_journal():
             self.files({"other": json.dumps({"minigraph_journal": 2, "base": len(self.text())}) + "\n" + self.text()})
             os.replace(self.path("other"), self.path(JOURNAL))
-        ran = self.apply(lambda text: text + " ", also=leave_journal)
+        ran = self.apply(lambda text: " " + with_serial(1)(text), also=leave_journal)
         self.assertEqual((1, True), (ran.status, JOURNAL in self.names()))
-        self.assertRegex(unwrapped(ran.err), f"Do not count on .*wrote f.txt.*another run, or an old.*{PROMISE}")
+        self.assertRegex(unwrapped(ran.err), "is kept as .*wrote f.txt")
 
-    def test_an_older_state_whose_journal_was_stashed_with_it(self):
-        self.assert_named_and_not_promised(self.apply(with_serial(-1), also=Path(self.path(JOURNAL)).unlink))
-
-    def test_an_older_state_is_promised_the_refresh_that_works(self):
-        self.assertIn(PROMISE, unwrapped(self.apply(with_serial(-1)).err))
-        self.done("refresh")
-        self.assertEqual("local_file.f a b", self.held())
+    def test_but_an_older_state_is_kept_aside_even_if_the_journal_was_stashed_with_it(self):
+        ran = self.apply(with_serial(-1), also=Path(self.path(JOURNAL)).unlink)
+        self.assertEqual((0, "local_file.f a b"), (ran.status, self.held()))
+        self.assertEqual([with_serial(-1)(self.committed)], [*map(self.text, self.directory_backups())])
 
     def test_no_step_starts_if_it_comes_during_the_plan_and_it_is_not_taken_for_our_empty_file(self):
         os.remove(self.path(STATE))

@@ -148,6 +148,8 @@ class TheEngine(WithAReadOnlyFile):
 
     def test_an_empty_state_file_stays_because_it_could_be_removed_only_after_its_lock(self):
         self.done("plan")
+        self.assertEqual([], self.names())
+        self.done("destroy")
         self.assertEqual((["terraform.tfstate"], ""), (self.names(), self.text()))
 
     def test_a_lock_keeps_out_writers_but_no_reader(self):

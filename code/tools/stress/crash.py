@@ -66,8 +66,8 @@ import main
 main.command()
 """
 SLOW_WRITE = """
-def write_slowly(self, state):
-    data = "".join(main.state_pieces(state)).encode()
+def write_slowly(self, text):
+    data = b"".join(main.pieces_of(text))
     self.file.truncate(0)
     size = len(data) // 10 + 1
     for start in range(0, len(data), size):
@@ -83,11 +83,11 @@ def count_writes(frame, event, called):
     if event == "c_call" and called.__name__ in ("write", "writelines", "flush", "fsync", "truncate", "remove", "unlink"):
         if next(writes) == {number}:
             os.kill(os.getpid(), signal.SIGKILL)
-begin_journal = main.Journal.__init__
+begin_journal = main.StateFile.begin_journal
 def begin_and_count(*given, **named):
     sys.setprofile(count_writes)
     begin_journal(*given, **named)
-main.Journal.__init__ = begin_and_count
+main.StateFile.begin_journal = begin_and_count
 """
 # It sleeps in slices, since Python handles a signal that comes just before a sleep only after it.
 SLOW_CREATE = """
@@ -398,7 +398,7 @@ def check_whole(directory: Path) -> None:
     expect(not (directory / JOURNAL).exists(), "the journal outlived a finished run")
     expect(not (directory / LOCK_INFO).exists(), "the lock file outlived a finished run")
     for path in directory.glob(f"{STATE}*"):
-        expect(not path.read_bytes().endswith(b" "), f"the mark of {path.name} outlived a finished run")
+        expect(path.read_bytes() == path.read_bytes().strip(b" "), f"the mark of {path.name} outlived a finished run")
     objects = known_objects(directory)
     expect(made_files(directory) == known_files(objects),
            f"disk and state differ: {sorted(made_files(directory) ^ known_files(objects))}")

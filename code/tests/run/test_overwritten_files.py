@@ -1,0 +1,89 @@
+"""An apply asks nobody, so it destroys no bytes that it did not write."""
+import os
+from pathlib import Path
+from unittest import mock
+
+from engine import Engine
+from features import needs_modes
+from native import block
+from support import main, unwrapped
+
+FOLDER = ".terraform.tfstate.overwritten"
+
+
+def file(name="a", content="new", filename="a.txt"):
+    return block(f"local_file.{name}", f'filename = "{filename}"', f'content = "{content}"')
+
+
+class Overwriting(Engine):
+
+    def kept(self):
+        """Return the texts of the copies."""
+        return sorted(each.read_text() for each in Path(self.path(FOLDER)).glob("[!.]*"))
+
+
+class AForeignFileIsKept(Overwriting):
+
+    def setUp(self):
+        super().setUp()
+        self.files({"a.txt": "mine"})
+        self.root(file())
+
+    def test_in_a_folder_that_git_ignores_and_the_apply_names_the_copy(self):
+        told = unwrapped(self.run_main("apply").err)
+        self.assertEqual(("new", ["mine"], "*\n"), (self.text("a.txt"), self.kept(), self.text(f"{FOLDER}/.gitignore")))
+        self.assertEqual("mine", Path(told.partition("is kept as ")[2].strip().rstrip(".")).read_text())
+
+    def test_each_time_and_a_later_repair_does_not_replace_it(self):
+        self.done("apply")
+        self.done("destroy")
+        self.files({"a.txt": "mine again"})
+        self.done("apply")
+        for edit in ("first edit", "last edit"):
+            self.files({"a.txt": edit})
+            self.done("apply")
+        self.assertEqual(["last edit", "mine", "mine again"], self.kept())
+
+    def test_even_if_an_object_has_the_same_bytes_elsewhere(self):
+        self.applied(file("b", "mine", "b.txt"))
+        self.applied(file())
+        self.assertEqual(["mine"], self.kept())
+
+    def test_also_an_edit_that_no_refresh_has_seen(self):
+        self.done("apply", "-backup=-")
+        self.files({"a.txt": "edit"})
+        self.root(file(content="newer"))
+        self.done("apply", "-refresh=false")
+        self.assertEqual(["edit"], self.kept())
+
+    @needs_modes
+    def test_a_large_one_is_moved_and_the_new_file_has_its_mode(self):
+        os.chmod(self.path("a.txt"), 0o640)
+        inode = os.stat(self.path("a.txt")).st_ino
+        with mock.patch.object(main, "MAX_COMPARED_FILE", 3):
+            self.done("apply")
+        [copy] = Path(self.path(FOLDER)).glob("[!.]*")
+        modes = [os.stat(self.path(each)).st_mode & 0o777 for each in ("a.txt", FOLDER)]
+        self.assertEqual((inode, "new", [0o640, 0o700]), (copy.stat().st_ino, self.text("a.txt"), modes))
+
+    def test_or_else_it_is_not_overwritten(self):
+        self.files({FOLDER: "this is no folder"})
+        self.assertIn("Cannot keep the file", self.refused("apply"))
+        self.assertEqual("mine", self.text("a.txt"))
+
+    def test_unless_backups_are_off(self):
+        self.done("apply", "-backup=-")
+        self.assertNotIn(FOLDER, self.names())
+
+
+class NothingIsKept(Overwriting):
+
+    def test_of_a_file_that_is_empty_or_has_the_new_bytes(self):
+        self.files({"a.txt": "", "b.txt": "new"})
+        self.applied(file() + file("b", filename="b.txt"))
+        self.assertNotIn(FOLDER, self.names())
+
+    def test_of_what_an_object_has_written_there(self):
+        for content in ("one", "two"):
+            self.applied(file(content=content) + file("b", content + "!", "./a.txt"))
+        self.assertNotIn(FOLDER, self.names())

@@ -1,0 +1,91 @@
+"""When the state file is written, and what an empty one means."""
+import json
+import os
+import threading
+import time
+from unittest import mock
+
+from engine import Engine, thing
+from native import block
+from support import main
+
+STATE = "terraform.tfstate"
+FAILING = block("local_file.f", 'filename = "main.tf/x"', 'content = "x"')
+
+
+class ARunSavesAsItGoes(Engine):
+
+    def test_a_finished_object_is_in_the_file_during_a_sleep_and_the_run_takes_one_serial(self):
+        self.applied(thing("a"))
+        before, seen = self.text(), []
+        self.root(thing("a") + thing("b") + block("time_sleep.s", "depends_on = [terraform_data.b]", 'create_duration = "1s"'))
+
+        def create(planned, runtime):
+            for _ in range(1000):
+                if '"name": "b"' in (text := self.text()) and text.endswith("}\n"):
+                    break
+                threading.Event().wait(0.02)
+            seen.append(json.loads(text))
+            return {**planned, "id": "s"}
+        with mock.patch.object(main.PROVIDERS["time_sleep"], "create", create), \
+                mock.patch("time.monotonic", time.perf_counter):
+            self.done("apply")
+        self.assertEqual((["a", "b"], 2), ([each["name"] for each in seen[0]["resources"]], seen[0]["serial"]))
+        self.assertEqual((2, before), (self.state()["serial"], self.text(f"{STATE}.backup")))
+
+    def test_one_whose_steps_all_fail_leaves_the_state_and_its_backup_as_they_were(self):
+        self.applied(thing("a"))
+        self.applied(thing("a") + thing("b"))
+        self.files({STATE: self.text().replace(main.TERRAFORM_VERSION, "1.11.5")})
+        before = self.text(), self.text(f"{STATE}.backup")
+        self.root(thing("a") + thing("b") + FAILING)
+        self.refused("apply")
+        self.assertEqual(before, (self.text(), self.text(f"{STATE}.backup")))
+
+    def test_a_command_that_changes_nothing_leaves_the_file_of_state_out(self):
+        self.applied(thing("a"))
+        self.done("apply", "-replace=terraform_data.a", "-state-out=other")
+        before = self.text("other")
+        self.done("taint", "-allow-missing", "-state-out=other", "terraform_data.none")
+        self.assertIn("is left as it was", " ".join(self.run_main("apply", "-state-out=other").err.split()))
+        self.assertEqual(before, self.text("other"))
+
+
+class AnEmptyStateFile(Engine):
+
+    def test_is_not_made_by_a_plan(self):
+        self.root(thing("a"))
+        with mock.patch.object(main, "remove_locked_file"):
+            self.done("plan")
+        self.assertNotIn(STATE, self.names())
+
+    def test_is_no_state_for_the_order_of_a_destroy(self):
+        self.root(thing("a") + thing("b", "input = terraform_data.a.id"))
+        without = self.done("order", "-destroy"), self.done("graph", "-type=plan-destroy")
+        self.files({STATE: ""})
+        self.assertEqual(without, (self.done("order", "-destroy"), self.done("graph", "-type=plan-destroy")))
+
+    def test_beside_any_backup_stops_each_command_until_it_is_deleted(self):
+        for change in (("taint", "terraform_data.a"), ("state", "rm", "terraform_data.a")):
+            self.setUp()
+            self.applied(thing("a"))
+            self.done(*change)
+            self.files({STATE: ""})
+            for words in ("plan", "apply", "destroy", "state pull", "output"):
+                self.assertIn("The state file is empty", self.refused(*words.split()))
+            os.remove(self.path(STATE))
+            self.done("apply")
+
+    def test_but_not_if_it_is_our_own_that_could_not_be_removed(self):
+        self.applied(thing("a"))
+        self.done("taint", "terraform_data.a")
+        os.remove(self.path(STATE))
+        with mock.patch.object(main, "remove_locked_file"):
+            self.done("destroy")
+        self.assertEqual("", self.text())
+        self.assertIn("1 added", self.done("apply"))
+
+    def test_nor_if_the_state_has_moved_to_a_remote_backend(self):
+        self.root(thing("a") + block("terraform", 'backend "s3" {}'))
+        self.files({STATE: "", f"{STATE}.backup": "{}"})
+        self.assertIn("terraform_data.a", self.done("order", "-destroy"))
