@@ -3,9 +3,9 @@
 1. It replaces only the comment with its own workflow, job, matrix, and name or else inputs.
 2. It marks our other comments of earlier commits as out of date, and keeps their reports.
 
-GitHub has no conditional edit, so a mark puts back the text that was read a moment before.
+GitHub has no conditional edit, so a mark puts back the text that was read some seconds before.
 That cannot overwrite a loss or a risk, since only a pass is ever edited into an old comment.
-But if several jobs end at the same moment, a mark can put an old report in place of a new pass.
+But if several jobs end within those seconds, a mark can put an old report in place of a new pass.
 
 The last line of a comment names its commit. If the comment cannot be written, the step logs a
 warning, and still ends with the exit code of the check.

@@ -4,19 +4,25 @@ from __future__ import annotations
 import itertools
 import json
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from http.client import HTTPException
 from typing import Any, NamedTuple
 from urllib.error import HTTPError
-from urllib.request import Request, urlopen
+from urllib.parse import urljoin, urlsplit
+from urllib.request import HTTPRedirectHandler, Request, build_opener
 
 JOB_LOGIN = "github-actions[bot]"
 PAUSES = (1, 3)  # seconds before a request is tried again
 MAX_WAIT = 120  # seconds that all requests together wait for a rate limit to end
 MAX_WAITS = 3
+# GitHub's page "Best practices for using the REST API" asks for a second between many writes.
+FEW_WRITES = 3  # as many as it takes to post a comment, delete one and mark one
+WRITE_PAUSE = 1
+REDIRECTS = (301, 302, 303, 307, 308)
+MAX_REDIRECTS = 5
 
 
 class ApiError(Exception):
@@ -40,13 +46,69 @@ class RateLimit(ApiError):
         self.seconds = seconds
 
 
+class TooQuick(RateLimit):
+    """GitHub takes no new comment for some seconds. Other requests may go on."""
+
+
+class Locked(ApiError):
+    """The conversation is locked, which no permission of a job overcomes."""
+
+
+class MovedAway(ApiError):
+    """A redirect leads to another host, which gets neither the token nor the report."""
+
+
+class NoRedirects(HTTPRedirectHandler):
+    """Leaves redirects to the caller, as urllib would turn a POST into a GET, or refuse it."""
+
+    def redirect_request(self, *args: Any, **kwargs: Any) -> None:
+        """Make no further request."""
+
+
+def origin_of(url: str) -> tuple[str, str]:
+    """Return the scheme of an address, and its host with the port unless that is the usual one."""
+    parts = urlsplit(url)
+    usual_port = ":443" if parts.scheme == "https" else ":80"
+    return parts.scheme, parts.netloc.lower().removesuffix(usual_port)
+
+
+def redirected(request: Request, status: int, location: str) -> Request:
+    """Return the same request for another address. A 303 names a result, which is only read."""
+    url = urljoin(request.full_url, location)
+    if origin_of(url) != origin_of(request.full_url):
+        raise MovedAway(status)
+    if status == 303:
+        return Request(url, headers=request.headers)
+    return Request(url, request.data, request.headers, method=request.get_method())
+
+
+def response_to(request: Request) -> Any:
+    """Make a request, and follow its redirects on the same host."""
+    opener = build_opener(NoRedirects)
+    for _ in range(MAX_REDIRECTS):
+        try:
+            return opener.open(request, timeout=20)
+        except HTTPError as reply:
+            location = reply.headers.get("Location")
+            if reply.code not in REDIRECTS or not location:
+                raise
+            reply.close()
+            request = redirected(request, reply.code, location)
+    return opener.open(request, timeout=20)
+
+
 def error_of(reply: HTTPError) -> ApiError:
-    """Tell a rate limit from other refusals, by GitHub's page "Rate limits for the REST API"."""
+    """Tell refusals apart. For rate limits, see GitHub's page "Rate limits for the REST API"."""
     after, reset = (reply.headers.get(name, "") for name in ("retry-after", "x-ratelimit-reset"))
     is_used_up = reply.headers.get("x-ratelimit-remaining") == "0"
-    says_so = False
+    text = b""
     with suppress(OSError, HTTPException):
-        says_so = b"rate limit" in reply.read(1000).lower()
+        text = reply.read(1000).lower()
+    if reply.code == 403 and b"is locked" in text:
+        return Locked(reply.code)
+    if reply.code == 422 and (b"too quickly" in text or b'"abuse"' in text):
+        return TooQuick(reply.code, int(after) if after.isdecimal() else 60)
+    says_so = b"rate limit" in text
     if not (reply.code == 429 or reply.code == 403 and (after or is_used_up or says_so)):
         return ApiError(reply.code)
     if after.isdecimal():
@@ -72,6 +134,8 @@ class PullRequest:
     number: int
     token: str
     is_job_token: bool
+    sleep: Callable[[float], None] = time.sleep
+    writes: int = 0
     waits: tuple[float, ...] = ()  # for rate limits
     limit: RateLimit | None = None  # one that lasts too long, after which we send nothing
 
@@ -83,26 +147,35 @@ class PullRequest:
     def send_once(self, method: str, path: str, body: str) -> Reply:
         """Have a request carried out at most once. Each wait for a rate limit is longer."""
         while not self.limit:
+            if method != "GET":
+                self.pace_write()
             try:
                 return self.exchange(method, path, body)
             except RateLimit as error:
                 pause = max(error.seconds, 2 * max(self.waits, default=0), 1)
-                if len(self.waits) == MAX_WAITS or sum(self.waits) + pause > MAX_WAIT:
-                    self.limit = error
-                else:
+                if len(self.waits) < MAX_WAITS and sum(self.waits) + pause <= MAX_WAIT:
                     self.waits += (pause,)
-                    time.sleep(pause)
+                    self.sleep(pause)
+                elif isinstance(error, TooQuick):
+                    raise
+                else:
+                    self.limit = error
         raise self.limit
+
+    def pace_write(self) -> None:
+        """Count a write, and wait before it if there are many."""
+        self.writes += 1
+        if self.writes > FEW_WRITES:
+            self.sleep(WRITE_PAUSE)
 
     def exchange(self, method: str, path: str, body: str) -> Reply:
         """Make a request, with the text of a comment if there is one."""
         headers = {"Accept": "application/vnd.github+json", "Content-Type": "application/json",
-                   "User-Agent": "minigraph"}
+                   "User-Agent": "minigraph", "Authorization": f"Bearer {self.token}"}
         data = json.dumps({"body": body}).encode() if body else None
         try:
             request = Request(f"{self.api.rstrip('/')}/{path}", data, headers, method=method)
-            request.add_unredirected_header("Authorization", f"Bearer {self.token}")
-            with urlopen(request, timeout=20) as response:
+            with response_to(request) as response:
                 return Reply(json.loads(response.read() or "{}"),
                              'rel="next"' in response.headers.get("Link", ""))
         except HTTPError as error:
@@ -119,7 +192,7 @@ class PullRequest:
             except ApiError as error:
                 if not error.is_temporary:
                     raise
-            time.sleep(pause)
+            self.sleep(pause)
         return self.send_once(method, path, body)
 
     def head(self) -> str:
@@ -163,7 +236,7 @@ class PullRequest:
             except ApiError as error:
                 if not error.is_temporary:
                     raise
-            time.sleep(pause)
+            self.sleep(pause)
             if any(text.strip() == body.strip() for _, text in self.own_comments()):
                 return
         self.send_once("POST", path, body)

@@ -21,7 +21,7 @@ from base_commit import (Checkout, SetupError, base_of, ends_of, head_of_change,
                          trust_workspace)
 from comments import Use
 from job import Stamp, given, identity, marker_of, matrix, title
-from pull_request import ApiError, PullRequest, RateLimit
+from pull_request import ApiError, Locked, MovedAway, PullRequest, RateLimit
 
 PROGRAM = Path(__file__).resolve().parents[1] / "main.py"
 VERDICTS = {"### 🟢": "pass", "### 🟡": "risk", "### 🔴": "fail"}  # by how a report begins
@@ -196,6 +196,10 @@ def write_comment(event: dict[str, Any], token: str, outcome: Outcome) -> None:
         level = "warning"
         if isinstance(error, RateLimit):
             text += " GitHub's rate limit is reached. Run the job again later."
+        elif isinstance(error, Locked):
+            text += " The conversation is locked. Unlock it, and run the job again."
+        elif isinstance(error, MovedAway):
+            text += " GitHub redirects to another host, to which the token is not sent."
         elif error.status == 403 and source != place.repository:
             level, text = "notice", "A fork cannot comment, so the report is only in the summary."
         elif error.status in (403, 404):

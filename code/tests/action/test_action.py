@@ -268,6 +268,25 @@ class TheComment(InJob):
         self.assertEqual((0, "pass"), self.step())
         self.assertRegex(self.log, "::warning::.*pull-requests: write")
 
+    def test_a_locked_conversation_is_named_and_no_permission_is(self):
+        self.hub.add_comment(GREEN, JOB)
+        self.hub.is_locked = True
+        self.push(LOSS)
+        for source in ("acme/live", "fork/live"):
+            self.event = self.hub.pull_request(source)
+            self.hub.check_out()
+            self.assertEqual(((2, "fail"), "⏳"), (self.step(), self.signs()))
+            self.assertRegex(self.log, "::warning::.*conversation is locked")
+            self.assertIn("conversation is locked", self.summary)
+            self.assertNotRegex(self.log + self.summary, "permission|: write")
+
+    def test_a_redirect_to_another_host_is_named_and_changes_no_exit_code(self):
+        other = GitHub(self.scratch / "other")
+        self.addCleanup(other.close)
+        self.hub.redirect, self.hub.moved_to = 307, f"{other.url}/"
+        self.assertEqual(((0, "pass"), []), (self.step(), other.requests))
+        self.assertRegex(self.log, "::warning::.*another host")
+
     def test_it_tells_of_broken_code_a_crash_and_a_cancelled_job(self):
         self.push({"main.tf": "resource {"})
         self.assert_error("main.tf")
@@ -283,6 +302,16 @@ class TheInputs(InJob):
     def test_a_risk_that_does_not_fail_is_still_the_verdict(self):
         self.push(RISK)
         self.assertEqual((0, "risk"), self.step(fail_on="fail"))
+
+    def test_the_arguments_can_ask_for_that_too(self):
+        self.push(RISK)
+        self.assertEqual((0, "risk"), self.step(fail_on="risk", arguments="-fail-on=fail"))
+
+    def test_what_fails_is_never_left_to_the_default_of_the_check(self):
+        (self.scratch / "main.py").write_text("import sys; exit('|'.join(sys.argv))")
+        for text, option in (("", "risk"), ("risk", "risk"), ("fail", "fail")):
+            self.step(fail_on=text)
+            self.assertIn(f"|-fail-on={option}|", self.log)
 
     def test_a_folder_in_the_arguments_narrows_the_check_but_the_directory_hides_nothing(self):
         self.push(LOSS)

@@ -6,7 +6,6 @@ import json
 import re
 import sys
 import unittest
-from unittest import mock
 
 import support  # noqa: F401
 from fake_github import ACTION, JOB, Api
@@ -36,7 +35,7 @@ def reply_of(status, data, headers):
 
 def publish(one, answer):
     """Let a use publish, with a function in place of the network."""
-    place = PullRequest("", "acme/live", 7, "", True)
+    place = PullRequest("", "acme/live", 7, "", True, sleep=lambda seconds: None)
     place.exchange = lambda *request: reply_of(*answer(*request))
     one.publish(place)
 
@@ -184,8 +183,7 @@ class AUseReplacesOnlyItsOwnComment(unittest.TestCase):
         def answer(method, *rest):
             status, *more = api.answer(method, *rest)
             return 502 if method == "POST" else status, *more
-        with mock.patch("time.sleep"):
-            publish(use("prod", "🔴", 1), answer)
+        publish(use("prod", "🔴", 1), answer)
         self.assertEqual(["🔴 prod 1"], shown(api))
 
 

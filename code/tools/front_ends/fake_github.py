@@ -17,6 +17,10 @@ ACTION = Path(__file__).resolve().parents[2] / "action"
 TOKEN = "made-up"
 LOGIN = "Basic " + base64.b64encode(f"x-access-token:{TOKEN}".encode()).decode()
 JOB = {"login": "github-actions[bot]", "type": "Bot"}
+LOCKED = {"message": "Unable to create comment because issue is locked."}
+TOO_QUICK = {"message": "Validation Failed",
+             "errors": [{"resource": "IssueComment", "message": "was submitted too quickly"}]}
+BY_NAME, BY_ID = "/api/v3/repos/acme/live/", "/api/v3/repositories/1/"
 
 
 def bucket(name: str) -> str:
@@ -41,6 +45,8 @@ class Api:
         self.last_number = 0
         self.user = JOB  # whose the token is
         self.newest = newest
+        self.is_locked = False
+        self.refusals: list[dict[str, Any]] = []  # the JSON of a 422 for the next new comments
 
     def head(self) -> str:
         """Return the newest commit of the pull request."""
@@ -73,6 +79,10 @@ class Api:
             link = {"Link": f'<?per_page={size}&page={page + 1}>; rel="next"'}
             return 200, rest[:size], link if rest[size:] else {}
         if request == "POST issues/7/comments":
+            if self.is_locked:
+                return 403, LOCKED, {}
+            if self.refusals:
+                return 422, self.refusals.pop(0), {}
             return 201, self.add_comment(body, self.user), {}
         if route == "PATCH issues/comments" and int(number) in self.comments:
             self.comments[int(number)] = {**self.comments[int(number)], "body": body}
@@ -93,6 +103,9 @@ class GitHub(HTTPServer, Api):
         self.is_read_only = False
         self.faults: dict[str, int] = {}  # the status for the next request with a method
         self.limits: list[tuple[int, dict[str, str]]] = []  # the status and headers for the next ones
+        self.redirect = 0  # the status for each request that has the repository's name
+        self.moved_to = self.url + BY_ID  # where that leads
+        self.requests: list[tuple[str, str, bytes]] = []  # the method, path and data of each
         self.variables = {"GITHUB_SERVER_URL": self.url, "GITHUB_API_URL": f"{self.url}/api/v3",
                           "GITHUB_REPOSITORY": "acme/live"}
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(scratch), "no_proxy": "*",
@@ -172,10 +185,14 @@ class Handler(BaseHTTPRequestHandler):
         data = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         path, _, query = self.path.partition("?")
         is_api = path.startswith("/api/v3/")
+        self.server.requests.append((self.command, path, data))
         if self.headers.get_all("Authorization") != [f"Bearer {TOKEN}" if is_api else LOGIN]:
             self.reply(401)
         elif not is_api:
             self.answer_git(path, query, data)
+        elif self.server.redirect and path.startswith(BY_NAME):
+            location = self.server.moved_to + self.path.removeprefix(BY_NAME)
+            self.reply(self.server.redirect, {"message": "Moved"}, {"Location": location})
         elif self.server.limits:
             status, headers = self.server.limits.pop(0)
             self.reply(status, {"message": "API rate limit exceeded"}, headers)
@@ -184,7 +201,7 @@ class Handler(BaseHTTPRequestHandler):
         elif self.server.is_read_only and self.command != "GET":
             self.reply(403)
         else:
-            address = self.path.removeprefix("/api/v3/")
+            address = self.path.replace(BY_ID, BY_NAME).removeprefix("/api/v3/")
             body = json.loads(data or "{}").get("body", "")
             self.reply(*self.server.answer(self.command, address, body))
 
