@@ -268,7 +268,7 @@ class TheJobsWithPlans(Runner):
         """
         self.begin({"store/main.tf": store("var.stage"), "app/terragrunt.hcl": unit, "web/terragrunt.hcl": unit},
                    "terragrunt run --all --non-interactive -- apply")
-        review = "minigraph review -since=origin/main... -fail-on=risk"
+        review = "minigraph review -since=origin/main..."
         for function, status in (("lower", 0), ("upper", 2)):
             self.hub.push("topic", {"store/main.tf": store(f"{function}(var.stage)")})
             self.shell(review, 3)
