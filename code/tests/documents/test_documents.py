@@ -40,7 +40,9 @@ GUIDE = CODE / "README.md"
 DOCUMENTS = [README, GUIDE, CODE / "tests" / "README.md", CODE / "DESCRIPTION.md",
              *sorted((TOP / "outputs").glob("*.md")), *PAGES]
 PICTURES = {MANUAL / "images" / "demo.svg": ["-chdir=demo", "graph", "-format=svg"],
-            MANUAL / "images" / "tickets.svg": ["-chdir=tickets", "graph", "-format=svg"]}
+            MANUAL / "images" / "tickets.svg": ["-chdir=tickets", "graph", "-format=svg"],
+            MANUAL / "images" / "run.svg": ["-chdir=demo", "timings", "-parallelism=10", "-format=svg", "../runs/one-worker.log"],
+            MANUAL / "images" / "replacement.svg": ["-chdir=demo", "timings", "-format=svg", "../runs/replacement.log"]}
 ELLIPSIS = "..."
 END_OF_COMMAND = re.compile(r"== ended with (\d+) ==\n")
 KNOWN_SITES = ("https://pre-commit.com", "https://graphviz.org", "https://www.runatlantis.io/docs/custom-workflows.html",
