@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Kill a run of minigraph, let the real tool take some turns, and check what minigraph then does to the files.
+"""Kill a run of minigraph, let git and the real tool take turns, and check what minigraph then does to the files.
 
     python3 code/tools/real_tools/taking_turns.py --count 200 --seed 1000
 
@@ -10,14 +10,16 @@ Each story ends with minigraph's apply or destroy, after which these have to hol
 3. After a destroy, no file is left that the state had.
 4. After an apply, the real tool plans no change.
 
-Exits with 1 otherwise. Needs tofu or terraform on the PATH, and the providers local and time.
+Exits with 1 otherwise. Needs git and tofu or terraform on the PATH, and the providers local and time.
 """
 from __future__ import annotations
 
 import argparse
 import json
+import os
 import random
 import shutil
+import subprocess
 import sys
 from pathlib import Path
 
@@ -28,6 +30,8 @@ from runner import call
 
 NAMES = "abc"
 DIE_IN_SLEEP = "main.pause = lambda *given: os.kill(os.getpid(), signal.SIGKILL)"
+PLAIN_GIT = {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_NOSYSTEM": "1"}
+AUTHOR = ["-c", "user.name=Somebody", "-c", "user.email=somebody@example.com"]
 
 
 def stack(versions: dict[str, int]) -> str:
@@ -68,6 +72,18 @@ class Story:
         self.turns.append(f"{self.trial.tool} {command}")
         self.trial.real(command, *(["-auto-approve"] if command in ("apply", "destroy") else []))
 
+    def git(self, *words: str) -> None:
+        """Run git, without the settings of whoever plays the story."""
+        self.turns.append(f"git {' '.join(words)}")
+        subprocess.run(["git", *AUTHOR, *words], cwd=self.directory, env={"PATH": os.environ["PATH"], **PLAIN_GIT},
+                       check=True, stdout=subprocess.DEVNULL)
+
+    def commit(self) -> None:
+        """Put the configuration into a new repository, and the state if there is one."""
+        self.git("init", "--quiet")
+        self.git("add", *(name for name in ("main.tf.json", crash.STATE) if (self.directory / name).exists()))
+        self.git("commit", "--message=Start")
+
     def release(self, name: str) -> None:
         """Let the real tool forget a file that it manages, and delete the block."""
         if path := self.managed().get(name):
@@ -107,14 +123,22 @@ def faults_of(tool: str, seed: int) -> list[str]:
     """Play the story with this seed. If it breaks a rule, return its turns and the faults."""
     dice, story = random.Random(seed), Story(tool)
     first, killed = story.versions, "apply"
-    if dice.random() < 0.8:
+    is_applied = dice.random() < 0.8
+    if is_applied:
         dice.choice([story.ours, story.theirs])("apply")
+    story.commit()
+    if is_applied:
         killed = dice.choice(["apply", "destroy"])
         story.edit({**first, dice.choice(NAMES): 2})
     story.ours(killed, is_killed=True)
-    if dice.random() < 0.4:
+    # git comes before the real tool, whose own work no journal could bring back.
+    undoing = dice.choice([[], ["checkout", "--quiet", "."], ["stash"]])
+    if undoing:
+        story.git(*undoing)
+    if undoing or dice.random() < 0.4:
         story.edit(first)
-    for turn in dice.choices(["apply", "apply", "destroy", "refresh", "plan", "release", "release"], k=dice.randint(1, 3)):
+    turns = dice.randint(0 if undoing else 1, 3)
+    for turn in dice.choices(["apply", "apply", "destroy", "refresh", "plan", "release", "release"], k=turns):
         if turn == "release":
             story.release(dice.choice(NAMES))
         else:
