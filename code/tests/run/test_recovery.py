@@ -120,7 +120,7 @@ class AJournal(AfterAKill):
             told = " ".join(self.refused("apply").split())
             return told.partition(f"{JOURNAL}: ")[2].partition(". Nothing was changed")[0]
         self.agree("""
-            {"minigraph_journal": 3}  ->  a newer minigraph wrote it
+            {"minigraph_journal": 4}  ->  a newer minigraph wrote it
             {"minigraph_journal": 2, "base": 0}; {"did": 1, "step": "", "address": "", "verb": ""}
                 ->  an entry has a field that should be a string""", reason)
 

@@ -42,6 +42,27 @@ class ARunSavesAsItGoes(Engine):
         self.refused("apply")
         self.assertEqual(before, (self.text(), self.text(f"{STATE}.backup")))
 
+    def test_one_whose_steps_all_fail_writes_back_a_state_that_was_overwritten_while_it_planned(self):
+        self.applied(thing("a"))
+        older = self.text()
+        self.applied(thing("a") + thing("b"))
+        before, begin = self.state(), main.Apply.begin
+        self.root(thing("a") + thing("b") + FAILING)
+
+        def overwrite_and_begin(run):
+            self.files({STATE: older})
+            begin(run)
+        with mock.patch.object(main.Apply, "begin", overwrite_and_begin):
+            self.refused("apply")
+        self.assertEqual(before, self.state())
+
+    def test_the_room_that_a_killed_run_has_reserved_goes_with_the_next_apply(self):
+        self.applied(thing("a"))
+        before = self.text()
+        self.files({STATE: before + "  "})
+        self.done("apply")
+        self.assertEqual(before, self.text())
+
     def test_a_command_that_changes_nothing_leaves_the_file_of_state_out(self):
         self.applied(thing("a"))
         self.done("apply", "-replace=terraform_data.a", "-state-out=other")
