@@ -29,6 +29,7 @@ class Answer(NamedTuple):
     status: int
     text: str
     records: main.ReviewAnswer | None
+    errors: str = ""
 
     @property
     def verdict(self) -> str:
@@ -56,15 +57,15 @@ def ask(*words: str) -> Answer:
         found.append(review_changes(context))
         return found[-1]
 
-    text = io.StringIO()
+    text, errors = io.StringIO(), io.StringIO()
     try:
         with mock.patch.object(main, "review_changes", observed):
-            with contextlib.redirect_stdout(text), contextlib.redirect_stderr(io.StringIO()):
+            with contextlib.redirect_stdout(text), contextlib.redirect_stderr(errors):
                 status = main.main(words)
     except Exception as error:
         frames = [each.name for each in traceback.extract_tb(error.__traceback__) if each.filename == main.__file__]
         raise Crash(f"{type(error).__name__} in {' < '.join(frames[:-4:-1])}: {' '.join(words)}") from None
-    return Answer(status, text.getvalue(), found[0] if found else None)
+    return Answer(status, text.getvalue(), found[0] if found else None, errors.getvalue())
 
 
 def by_lot(names: Iterable[str], lot: object) -> list[str]:
