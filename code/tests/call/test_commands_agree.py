@@ -45,7 +45,7 @@ class OneFault(Committed):
     def test_an_output_that_a_module_lacks_stops_only_the_branch_that_is_taken(self):
         text = GOOD + block("locals", "on = false", "v = local.on ? module.m.x : 1") + block("x_y.c", "v = local.v")
         self.commit({"main.tf": GOOD, "m/main.tf": plain("inner")})
-        for value, statuses in (("false", [0, 0]), ("true", [2, 1])):
+        for value, statuses in (("false", [0, 3]), ("true", [2, 1])):
             self.files({"main.tf": text.replace("false", value)})
             self.assertEqual(statuses, [self.run_main("review", *words).status for words in ([], ["-since=HEAD"])])
 

@@ -37,7 +37,7 @@ class Options(unittest.TestCase):
             self.assertEqual(parsed(line), ({"out": "f"}, []))
 
     def test_every_option_of_every_command_has_both_spellings(self) -> None:
-        values = {"": "", "false": "=false", "true": "=false", "N": "=3", "10s": "=1s", "risk": "=risk", "SIDE": "=dependents"}
+        values = {"": "", "false": "=false", "true": "=false", "N": "=3", "10s": "=1s", "fail": "=fail", "SIDE": "=dependents"}
         for name in COMMANDS:
             for option, known in main.options_of(name).items():
                 words = f"-{option}{values.get(known.shown.lstrip('='), '=x')}"
@@ -216,8 +216,8 @@ class Help(InStack):
         codes = {name: "".join(re.findall(r"(?m)^  (\d)  ", main.help_text(name))) for name in COMMANDS}
         self.assertEqual({**dict.fromkeys(COMMANDS, "01"), "plan": "012", "why": "012", "review": "0123"}, codes)
 
-    def test_the_general_help_says_that_a_risk_fails_only_on_request(self) -> None:
-        self.assertIn("for a risk with 0, or 3 with -fail-on=risk", main.help_text(""))
+    def test_the_general_help_names_the_exit_code_of_a_risk(self) -> None:
+        self.assertIn("with 3 for a risk", main.help_text(""))
 
     def test_the_bare_program_shows_every_command_with_the_main_six_first_and_fails(self) -> None:
         self.assertEqual((self.run_main().status, self.run_main("-help").status), (1, 0))

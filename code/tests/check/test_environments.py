@@ -172,7 +172,7 @@ class InsideAStack(Committed):
         self.commit({"s/db/main.tf": stack("a="), "v/live.tfvars": 'a = "1"'})
         self.files({"v/live.tfvars": 'a = "2"'})
         self.assertIn('```\nenvironment "v-live" {\n  stacks    = ["s/db"]\n  var_files = ["v/live.tfvars"]\n}\n```',
-                      self.done("review", "-since=HEAD", "-format=markdown"))
+                      self.run_main("review", "-since=HEAD", "-format=markdown").out)
 
 
 class WorkspaceTables(Bound):

@@ -394,8 +394,8 @@ class ADirectoryOfPlans(Planning):
     def test_then_a_destroy_lists_its_losses_and_a_targeted_plan_is_incomplete(self):
         self.edit()
         self.put(dev=shown(actions=["delete"]))
-        self.assertEqual(["aws_s3_bucket.a"],
-                         [each["what"] for each in json.loads(self.done("review", "-plan=plans", "-json"))["stakes"]])
+        ran = self.run_main("review", "-plan=plans", "-json")
+        self.assertEqual((2, ["aws_s3_bucket.a"]), (ran.status, [each["what"] for each in json.loads(ran.out)["stakes"]]))
         self.put(dev=shown(complete=False))
         self.assertIn("-target", self.done("review", "-plan=plans", "-fail-on=risk"))
         self.assertEqual(3, self.run_main("review", "-plan=plans", "-strict").status)

@@ -97,7 +97,7 @@ class WhatGitCallsCleanIsNoChange(Committed):
         os.mkdir(self.path("m"))
         self.git(f"update-index --cacheinfo 160000,{'1' * 40},m")
         status, answer = self.reviewed({"more.tf": block('module "n"', 'source = "./m"')})
-        self.assertEqual((0, ["m"]), (status, [each["address"] for each in answer["not_compared"]]))
+        self.assertEqual((3, ["m"]), (status, [each["address"] for each in answer["not_compared"]]))
 
     def test_git_is_started_as_often_for_many_files_as_for_one(self):
         self.commit({f"{number}.tf": block(f"x_y.n{number}") for number in range(9)})
@@ -157,7 +157,8 @@ If this is intended:
 
 1 risk in 3 touched stacks; 2 resources would be destroyed; 1 resource left
 behind.
-""".split(), re.sub(r"stakes=1:\w+", "stakes=1:X", self.done("review", "-since=HEAD").replace(f"{self.directory}/", "")).split())
+""".split(), re.sub(r"stakes=1:\w+", "stakes=1:X", self.done("review", "-since=HEAD", "-fail-on=fail")
+                    .replace(f"{self.directory}/", "")).split())
 
     def test_the_last_block_of_a_stack_is_placed_in_the_file_that_held_it(self):
         self.commit({"db/a.tf": block('provider "aws"'), "db/storage.tf": BUCKET, "app/main.tf": OTHER})
@@ -209,7 +210,7 @@ class OnlyNewProblemsFailIt(Committed):
 
     def test_what_a_syntax_error_was_hiding_is_not_new(self):
         self.commit({"a.tf": block("x_y.a", "v = var.gone"), "b.tf": "locals {"})
-        self.assertEqual(0, self.reviewed({"b.tf": ""})[0])
+        self.assertEqual(0, self.reviewed({"b.tf": ""}, "-fail-on=fail")[0])
 
     def test_a_loop_of_moved_blocks(self):
         self.commit({"main.tf": block("x_y.b") + block("moved", "from = x_y.a", "to = x_y.b")})

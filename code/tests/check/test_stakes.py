@@ -148,9 +148,9 @@ class TheVerdictLeadsTheAnswer(Committed):
         self.git("commit -qm clean")
         return ran
 
-    def test_only_fail_on_risk_stops_a_risk_and_lets_a_harmless_doubt_through(self):
+    def test_a_risk_stops_by_default_and_a_harmless_doubt_only_under_strict(self):
         for text, statuses in ((MAY_RENAME_BUCKET, [0, 3, 3]), (MAY_REPLACE_TASK, [0, 0, 3]), (RENAMES_BUCKET, [2, 2, 2])):
-            self.assertEqual(statuses, [self.review(text, *words).status for words in ([], ["-fail-on=risk"], ["-strict"])])
+            self.assertEqual(statuses, [self.review(text, *words).status for words in (["-fail-on=fail"], [], ["-strict"])])
 
     def test_a_risk_names_what_is_at_stake_and_never_says_that_nothing_is_wrong(self):
         for words in ([], ["-format=markdown"]):

@@ -88,7 +88,7 @@ class WhatGitIgnoresIsNotOursToJudge(Committed):
         call = block('module "m"', 'source = "./vendor/m"', "v = 1")
         self.commit({"main.tf": call, ".gitignore": "vendor"})
         status, found = self.reviewed({"main.tf": call.replace("1", "2")})
-        self.assertEqual((0, "risk"), (status, found["verdict"]))
+        self.assertEqual((3, "risk"), (status, found["verdict"]))
         self.assertIn("The step that fetches it must run before minigraph", found["not_compared"][0]["fix"])
 
 

@@ -19,12 +19,12 @@ def remote(version):
 
 class OneVerdict(Committed):
 
-    def test_an_open_answer_says_so_first_and_fails_only_under_strict(self):
+    def test_an_open_answer_says_so_first_and_stops(self):
         self.commit({"main.tf": remote("1.0.0")})
         status, answer = self.reviewed({"main.tf": remote("2.0.0")})
-        self.assertEqual((0, False, 3), (status, answer["complete"], self.run_main("review", "-since=HEAD", "-strict").status))
+        self.assertEqual((3, False, 3), (status, answer["complete"], self.run_main("review", "-since=HEAD", "-strict").status))
         for words in ("review -since=HEAD", "review -since=HEAD -format=markdown", "diff"):
-            text = self.done(*words.split())
+            text = self.run_main(*words.split()).out
             self.assertRegex(text, r"\A(.*\nIncomplete|### 🟡 )")
             self.assertNotIn("No findings", text)
 

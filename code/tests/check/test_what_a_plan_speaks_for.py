@@ -268,7 +268,7 @@ class ItsRowShowsThePlan(Planning):
                                      {"address": "x_y.c", "change": {"actions": ["forget"]}}]
         self.put(dev=plan)
         for words in ([], ["-since=HEAD"], ["-since=HEAD", "-format=markdown"]):
-            told = " ".join(self.done("review", "-plan=plans", *words).replace("`", "").split())
+            told = " ".join(self.done("review", "-plan=plans", "-fail-on=fail", *words).replace("`", "").split())
             self.assertRegex(told, "1 to forget, 1 to import, 1 to move.*forget x_y.c.*import x_y.b.*move x_y.old to x_y.a")
 
 

@@ -127,7 +127,7 @@ class ARiskSaysWhatIsAtStakeAndWhyThatIsOpen(Comment):
     def test_a_file_at_stake_keeps_its_first_dot(self):
         self.commit({"main.tf": ROOT_MODULE + block("x_y.a"), ".run.sh": "terraform apply -var-file=a.tfvars\n"})
         self.files({".run.sh": "terraform apply -var-file=b.tfvars\n"})
-        self.assertRegex(self.done("review", "-since=HEAD"), r"at stake: (/\S*/)?\.run\.sh")
+        self.assertRegex(self.run_main("review", "-since=HEAD").out, r"at stake: (/\S*/)?\.run\.sh")
 
     def test_edits_with_one_doubt_share_a_row_and_its_advice(self):
         told = self.edited(ROOT_MODULE + block("acme_hook.a", "patch = 1") + block("acme_hook.b", "patch = 1"), "= 1", "= 2")

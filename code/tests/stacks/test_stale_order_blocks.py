@@ -87,7 +87,7 @@ class ALikelyDependencyAgainstTheBlockIsToldOnce(Changing):
             self.setUp()
             self.commit(repository(USUAL, dns=MAKES))
             self.files({"net/read.tf": text})
-            status, told = self.comment()
+            status, told = self.told("review", "-since=HEAD", "-format=markdown", "-fail-on=fail")
             self.assertEqual(0, status)
             self.assertRegex(told, r"net now seems to depend on dns: .*net/read.tf:\d.*order block at `.minigraph.hcl:1`")
             self.commit({})

@@ -269,7 +269,7 @@ def order_facts(tool: Any, directory: str) -> Facts:
 
 
 def written_files(directory: str) -> dict[str, str]:
-    """Return the files that a run wrote, ids of the state as <ADDRESS.id>."""
+    """Return the files that a run wrote, but for those beside the state. Its ids are <ADDRESS.id>."""
     names = {
         instance["attributes"]["id"]: f"<{address}.id>"
         for address, instance in state_instances(state_document(directory))
@@ -280,7 +280,7 @@ def written_files(directory: str) -> dict[str, str]:
     found = {}
     for path in sorted(Path(directory).rglob("*")):
         name = path.relative_to(directory).as_posix()
-        if path.is_file() and "/" in name:
+        if path.is_file() and "/" in name and not name.startswith(".terraform.tfstate."):
             found[renamed(name, names)] = renamed(path.read_bytes().decode("utf-8", "replace"), names)
     return found
 
