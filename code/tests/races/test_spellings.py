@@ -1,0 +1,304 @@
+"""A rule on order is about objects, and holds however they are spelled."""
+import json
+import shutil
+
+from native import Stacks, block
+from races.examples_of_rules import EXAMPLES
+from races.respelling import SPELLINGS, Respelled
+from support import main
+from tables import Specs
+
+WRONG_WAY = "a depends_on points the wrong way"
+
+
+class EachRuleKeepsItsFinding(Stacks):
+    """The law, for each row of the table HIDDEN."""
+
+    def finding(self, row, files):
+        shutil.rmtree(self.directory)
+        self.files(files)
+        found = [each for each in json.loads(self.run_main("review", "-json", "-all").out)["findings"]
+                 if each["rule"] == "hidden-dependency" and row.wrong in each["message"]]
+        self.assertEqual(len(found), 1, files)
+        self.assertRegex(found[0]["message"], r"^\S+\.then (can run|always runs) before \S+\.first\b")
+        return found[0]
+
+    def holds(self, *names):
+        for name in names:
+            spelling = SPELLINGS[name]
+            are_apart = spelling.first != spelling.then
+            are_siblings = are_apart and spelling.first and spelling.then
+            # If "then" reads the module of "first", a depends_on on that module is a cycle, and no order.
+            makes_cycle = are_apart and spelling.first and spelling.first == spelling.others
+            for row, example in zip(main.HIDDEN, EXAMPLES):
+                # Without a shared object, nothing shows that two modules work in one account.
+                is_note = row.weak or are_siblings or are_apart and row.shared == main.SAME_MODULE
+                for is_reversed in (False,) if makes_cycle else (False, True):
+                    with self.subTest(name, waiter=[*example][-1], is_reversed=is_reversed):
+                        found = self.finding(row, Respelled(example, spelling, is_reversed).files())
+                        self.assertEqual((found["level"], WRONG_WAY in found["message"]),
+                                         ("note" if is_note else "warning", is_reversed))
+
+    def test_each_row_has_an_example(self):
+        self.assertEqual(len(EXAMPLES), len(main.HIDDEN))
+
+    def test_as_it_is_plainly_written(self):
+        self.holds("plain")
+
+    def test_through_local_values(self):
+        self.holds("local values")
+
+    def test_with_for_each(self):
+        self.holds("for_each")
+
+    def test_in_json(self):
+        self.holds("JSON")
+
+    def test_inside_a_module(self):
+        self.holds("all in a module")
+
+    def test_across_the_border_of_a_module(self):
+        self.holds("the waiter in a module", "the needed block in a module", "only the waiter outside",
+                   "only the needed block outside")
+
+    def test_in_a_pair_of_modules(self):
+        self.holds("a pair of modules")
+
+    def test_in_all_these_ways_at_once(self):
+        self.holds("all at once")
+
+
+def call(name, *lines, source=""):
+    return block(f'module "{name}"', f'source = "./{source or name}"', *lines)
+
+
+def output(name, value):
+    return block(f'output "{name}"', f"value = {value}")
+
+
+def variable(name):
+    return block(f'variable "{name}"', "default = null")
+
+
+class Finding(Specs):
+
+    def findings(self, files, *words):
+        """Return the missing dependencies in these files alone."""
+        shutil.rmtree(self.directory)
+        self.files({"main.tf": files} if isinstance(files, str) else files)
+        ran = self.run_main("review", "-json", *words)
+        self.assertIn(ran.status, (0, 2), ran.out + ran.err)
+        return [each for each in json.loads(ran.out)["findings"] if each["rule"] == "hidden-dependency"]
+
+
+def certificate(*lines):
+    return block("aws_acm_certificate.site", 'domain_name = "«shop¦store».example"', *lines)
+
+
+VALIDATION = block("aws_acm_certificate_validation.site", "certificate_arn = aws_acm_certificate.site.arn")
+VALIDATED = "aws_acm_certificate_validation.site.certificate_arn"
+
+
+def listener(arn, *lines):
+    return block("aws_lb_listener.https", f"certificate_arn = {arn}", *lines)
+
+
+class ACertificateIsUsedThroughWhatHandsItOn(Specs):
+
+    def test_replacing_it_is_found_on_each_way_to_its_user(self):
+        for name, files in {
+            "a validation": certificate() + VALIDATION + listener(VALIDATED),
+            "a validation and a local value": certificate() + VALIDATION + block("locals", f"arn = {VALIDATED}")
+            + listener("local.arn"),
+            "an output": {"main.tf": call("tls") + listener("module.tls.arn"),
+                          "tls/main.tf": certificate() + VALIDATION + output("arn", VALIDATED)},
+            "two modules": {"main.tf": call("tls") + call("web", "arn = module.tls.arn"),
+                            "tls/main.tf": certificate() + VALIDATION + output("arn", VALIDATED),
+                            "web/main.tf": variable("arn") + listener("var.arn")},
+            "a fallback": certificate("count = 1")
+            + block("aws_acm_certificate_validation.site", "count = 1", "certificate_arn = aws_acm_certificate.site[0].arn")
+            + listener('try(aws_acm_certificate_validation.site[0].certificate_arn, aws_acm_certificate.site[0].arn, "")'),
+            "for_each": certificate('for_each = toset(["a"])')
+            + block("aws_acm_certificate_validation.site", "for_each = aws_acm_certificate.site",
+                    "certificate_arn = each.value.arn")
+            + listener('aws_acm_certificate_validation.site["a"].certificate_arn'),
+            "a distribution": certificate() + VALIDATION
+            + block("aws_cloudfront_distribution.https", block("viewer_certificate", f"acm_certificate_arn = {VALIDATED}")),
+        }.items():
+            with self.subTest(name):
+                found = [each["message"] for each in self.answer(files)["findings"] if each["rule"] == "gone-while-used"]
+                self.assertIn(".https", " ".join(found))
+
+    def test_nothing_is_said_if_it_is_not_gone_or_not_used(self):
+        for name, files in {
+            "the new one comes first": certificate(block("lifecycle", "create_before_destroy = true")) + VALIDATION
+            + listener(VALIDATED),
+            "only the validation uses it": certificate() + VALIDATION,
+            "the listener has another": certificate() + VALIDATION
+            + listener('"arn:other"', "depends_on = [aws_acm_certificate_validation.site]"),
+            "only a tag changes": block("aws_acm_certificate.site", 'tags = { a = "«1¦2»" }') + VALIDATION + listener(VALIDATED),
+        }.items():
+            with self.subTest(name):
+                self.assertNotIn("gone-while-used", self.rules(files))
+
+
+ROLE = block("aws_iam_role.app")
+CLUSTER = block("aws_eks_cluster.app", "role_arn = aws_iam_role.app.arn")
+
+
+def policy(*lines):
+    return block("aws_iam_role_policy.app", "role = aws_iam_role.app.name", *lines)
+
+
+class ADependsOnOnTheWrongSide(Finding):
+
+    def test_the_advice_removes_it_and_adds_the_right_one(self):
+        [found] = self.findings(ROLE + CLUSTER + policy("depends_on = [aws_eks_cluster.app]"))
+        self.says(found["fix"], """Remove aws_eks_cluster.app from the depends_on of aws_iam_role_policy.app (main.tf:8).
+            Then make aws_eks_cluster.app wait: depends_on = [aws_iam_role_policy.app]""")
+
+    def test_it_is_found_among_other_entries_with_a_key_and_behind_a_pause(self):
+        counted = block("aws_eks_cluster.app", "count = 1", "role_arn = aws_iam_role.app.arn")
+        for rest in (CLUSTER + policy("depends_on = [aws_iam_role.app, aws_eks_cluster.app]"),
+                     counted + policy("depends_on = [aws_eks_cluster.app[0]]"),
+                     CLUSTER + block("time_sleep.wait", "depends_on = [aws_eks_cluster.app]")
+                     + policy("depends_on = [time_sleep.wait]")):
+            with self.subTest(rest):
+                [found] = self.findings(ROLE + rest)
+                self.assertIn(WRONG_WAY, found["message"])
+
+    def test_a_block_that_takes_a_value_from_the_waiter_is_its_consequence(self):
+        for rest in (policy("policy = aws_eks_cluster.app.arn"),
+                     policy("policy = aws_eks_cluster.app.arn", "depends_on = [aws_eks_cluster.app]"),
+                     block("locals", "arn = aws_eks_cluster.app.arn") + policy("policy = local.arn")):
+            with self.subTest(rest):
+                self.assertEqual(self.findings(ROLE + CLUSTER + rest, "-all"), [])
+
+
+BUCKET = (variable("copy") + block("aws_s3_bucket.this") + output("arn", "aws_s3_bucket.this.arn")
+          + block("aws_s3_bucket_versioning.this", "bucket = aws_s3_bucket.this.id"))
+
+
+def replication(destination):
+    return block("aws_s3_bucket_replication_configuration.this", "bucket = aws_s3_bucket.this.id",
+                 block("rule", block("destination", f"bucket = {destination}")), "depends_on = [aws_s3_bucket_versioning.this]")
+
+
+class TwoBlocksInDifferentModules(Finding):
+    INNER = ROLE + CLUSTER + output("role", "aws_iam_role.app.name")
+
+    def test_a_value_is_advised_where_depends_on_would_make_a_cycle(self):
+        outer = block("aws_iam_role_policy.app", "role = module.eks.role")
+        for name, files in {
+            "the root reads the module": {"main.tf": call("eks") + outer},
+            "a sibling reads it": {"main.tf": call("eks") + call("iam", "role = module.eks.role"),
+                                   "iam/main.tf": variable("role") + block("aws_iam_role_policy.app", "role = var.role")},
+            "it lies two calls deep": {"main.tf": call("eks", source="around") + outer,
+                                       "around/main.tf": call("eks", source="../eks") + output("role", "module.eks.role")},
+        }.items():
+            with self.subTest(name):
+                [found] = self.findings({"eks/main.tf": self.INNER, **files}, "-all")
+                self.assertIn("Pass a value of", found["fix"])
+                self.assertNotIn("depends_on = ", found["fix"])
+
+    def test_a_reference_into_another_call_of_the_module_makes_a_pair(self):
+        for name, calls in {
+            "directly": call("live", "copy = module.spare.arn", source="bucket") + call("spare", source="bucket"),
+            "through a local value": call("live", "copy = local.arn", source="bucket") + call("spare", source="bucket")
+            + block("locals", "arn = module.spare.arn"),
+            "with count": call("live", "copy = module.spare[0].arn", source="bucket")
+            + call("spare", "count = 1", source="bucket"),
+        }.items():
+            with self.subTest(name):
+                found = self.findings({"main.tf": calls, "bucket/main.tf": BUCKET + replication("var.copy")}, "-all")
+                self.assertEqual([(each["address"], each["needs"]) for each in found], [("module.live", "module.spare")])
+
+    def test_modules_that_wait_or_share_nothing_make_no_pair(self):
+        for name, calls in {
+            "unrelated calls": call("live", source="bucket") + call("spare", source="bucket"),
+            "a depends_on": call("live", "copy = module.spare.arn", "depends_on = [module.spare]", source="bucket")
+            + call("spare", source="bucket"),
+            "an output that waits": call("live", "copy = module.spare.ready", source="bucket") + call("spare", source="bucket"),
+        }.items():
+            with self.subTest(name):
+                module = BUCKET + replication("var.copy") + output("ready", "aws_s3_bucket_versioning.this.id")
+                self.assertEqual(self.findings({"main.tf": calls, "bucket/main.tf": module}, "-all"), [])
+
+    def test_a_module_with_its_own_prerequisite_needs_no_other(self):
+        module = block("aws_config_configuration_recorder.a") + block(
+            "aws_config_config_rule.a", "depends_on = [aws_config_configuration_recorder.a]")
+        self.assertEqual(self.findings({"main.tf": call("a") + call("b", source="a"), "a/main.tf": module}, "-all"), [])
+
+
+class AGrantToAnotherAccount(Finding):
+    OWN = "google_service_account.run.email"
+
+    def needs(self, member, runs_as=OWN, kind="member"):
+        argument = f"member = {member}" if kind == "member" else f"members = [{member}]"
+        secret = block("volumes", block("secret", "secret = google_secret_manager_secret.url.id"))
+        return [each["needs"] for each in self.findings(
+            block("google_secret_manager_secret.url") + block("google_service_account.run", 'account_id = "runner"')
+            + block("google_service_account.ci", 'account_id = "builder"') + block('variable "project"')
+            + block("locals", 'ci = "serviceAccount:deploy@acme.iam.gserviceaccount.com"')
+            + block(f"google_secret_manager_secret_iam_{kind}.grant", "secret_id = google_secret_manager_secret.url.id", argument)
+            + block("google_cloud_run_v2_service.app", block("template", f"service_account = {runs_as}", secret)))
+            if each["address"] == "google_cloud_run_v2_service.app"]
+
+    def test_it_is_not_waited_for(self):
+        for member in ('"serviceAccount:deploy@acme.iam.gserviceaccount.com"', "local.ci", '"user:ann@shop.example"',
+                       '"serviceAccount:deploy@${var.project}.iam.gserviceaccount.com"', "google_service_account.ci.member"):
+            for kind in ("member", "binding"):
+                with self.subTest(member, kind=kind):
+                    self.assertEqual(self.needs(member, kind=kind), [])
+
+    def test_nor_if_both_accounts_are_written_out(self):
+        self.assertEqual(self.needs("local.ci", runs_as='"app@acme.iam.gserviceaccount.com"'), [])
+
+    def test_a_grant_that_may_be_for_the_waiter_still_is(self):
+        for member, runs_as in (('"serviceAccount:runner@acme.iam.gserviceaccount.com"', self.OWN),
+                                ("google_service_account.run.member", self.OWN),
+                                ("local.ci, google_service_account.run.member", self.OWN),
+                                ('google_service_account.ci.member, "serviceAccount:runner@acme.iam.gserviceaccount.com"',
+                                 self.OWN),
+                                ('"serviceAccount:service-1@serverless-robot-prod.iam.gserviceaccount.com"', self.OWN),
+                                ('"serviceAccount:${var.project}"', self.OWN),
+                                ('"group:robots@shop.example"', self.OWN),
+                                ("local.ci", "var.project")):
+            for kind in ("binding",) if ", " in member else ("member", "binding"):
+                with self.subTest(member, runs_as=runs_as, kind=kind):
+                    self.assertEqual(self.needs(member, runs_as, kind), [f"google_secret_manager_secret_iam_{kind}.grant"])
+
+
+def adopted(address):
+    return block("import", f"to = {address}", 'id = "deploy"')
+
+
+class ALookupOfAnImportedObject(Specs):
+    LOOKUP = block("data.aws_route53_zone.shop", 'name = "shop.example"')
+    ZONE = block("aws_route53_zone.shop", 'name = "shop.example"')
+    USER = block("aws_route53_record.www", "zone_id = data.aws_route53_zone.shop.zone_id")
+
+    def warnings(self, files):
+        return [each["rule"] for each in self.answer(files)["findings"] if each["level"] != "note"]
+
+    def test_it_finds_the_object(self):
+        role = 'name = "deploy"'
+        described = block("aws_route53_zone.shop", 'name = "shop.example"', 'comment = "ours"', 'tags = { a = "b" }')
+        for name, files in {
+            "an old lookup": f"{self.LOOKUP}{self.USER}«¦{self.ZONE}{adopted('aws_route53_zone.shop')}»",
+            "an object with more arguments": f"{self.LOOKUP}{self.USER}«¦{described}{adopted('aws_route53_zone.shop')}»",
+            "a new lookup": f"{ROLE}«¦{self.LOOKUP}{self.USER}{self.ZONE}{adopted('aws_route53_zone.shop')}»",
+            "another type": block("data.aws_iam_role.ci", role)
+            + f"«¦{block('aws_iam_role.ci', role)}{adopted('aws_iam_role.ci')}»",
+            "in a module": {"main.tf": f"{self.LOOKUP}{self.USER}«¦{call('dns')}{adopted('module.dns.aws_route53_zone.shop')}»",
+                            "dns/main.tf": self.ZONE},
+        }.items():
+            with self.subTest(name):
+                self.assertEqual(self.warnings(files), [])
+
+    def test_one_that_is_created_is_still_missed(self):
+        for name, more in {"no import": "", "another import": block("aws_vpc.a") + adopted("aws_vpc.a"),
+                           "another zone": block("aws_route53_zone.b", 'name = "b.example"')
+                           + adopted("aws_route53_zone.b")}.items():
+            with self.subTest(name):
+                self.assertEqual(self.warnings(f"{ROLE}«¦{self.LOOKUP}{self.USER}{self.ZONE}{more}»"), ["hidden-dependency"])
