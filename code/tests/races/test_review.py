@@ -131,8 +131,9 @@ module "page" {
               '  certificate_arn = aws_acm_certificate.a.arn\n}\nresource "aws_thing" "a" {\n  of = var.of\n}\n')
         text = ('resource "aws_lb_listener" "a" {\n  certificate = module.c.arn\n}\n'
                 'module "c" {\n  source = "./certificate"\n  of = OF\n}\n')
-        self.assertEqual([self.pairs(text.replace("OF", value)) for value in ("1", "aws_lb_listener.a.id")],
-                         [[("aws_lb_listener.a", "module.c")], []])
+        [free], [looped] = (self.findings(text.replace("OF", value)) for value in ("1", "aws_lb_listener.a.id"))
+        self.assertEqual(free["fix"], "depends_on = [module.c]")
+        self.assertRegex(looped["fix"], "^No depends_on can stand for the whole module here. Pass a value")
 
     def test_a_name_spelled_out_becomes_a_reference(self) -> None:
         found = self.findings("""
@@ -325,11 +326,13 @@ resource "aws_ecr_lifecycle_policy" "other" {
         write(self.path("app"), "main.tf", 'resource "kubernetes_secret" "a" {\n  metadata {\n    namespace = "shop"\n  }\n}\n'
               'module "in" {\n  source = "./in"\n}\n')
         read = 'data "aws_vpc" "a" {}\nlocals {\n  size = data.aws_vpc.a.x\n}\nresource "x_y" "a" {\n  %s = local.size\n}\n'
-        for inside, found in (("", 1), (read % "size", 1), (read % "count", 0), ('provider "kubernetes" {}\n', 0)):
+        for inside, can_wait in (("", True), (read % "size", True), (read % "count", False),
+                                 ('provider "kubernetes" {}\n', False)):
             write(self.path("app/in"), "main.tf", inside)
-            self.assertEqual(found, len(self.findings(
+            [found] = self.findings(
                 'module "app" {\n  source = "./app"\n}\nresource "kubernetes_namespace" "a" {\n'
-                '  metadata {\n    name = "shop"\n  }\n}\n', "-all")), inside)
+                '  metadata {\n    name = "shop"\n  }\n}\n', "-all")
+            self.assertEqual(can_wait, "depends_on = " in found["fix"], inside)
 
     def test_what_a_block_names_that_is_switched_off_does_not_count(self) -> None:
         text = ('resource "aws_s3_bucket" "a" {{\n  bucket = "logs"\n}}\n'
