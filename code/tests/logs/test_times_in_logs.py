@@ -81,14 +81,15 @@ class WhatDecidedTheTime(Logged):
     def test_a_step_that_waited_for_a_worker(self):
         self.says(self.report(log("a+; a=20; c+; c=30; d+; d=30; b+; b=20")), """
             Apply: 1m40s for 4 steps (1m40s of work, at most 1 at once)
+            The workers decided the time, and not the dependencies.
             Parallelism was too low: -parallelism=4 would take 40s.
 
-            The chain that decided the time:
+            The slowest chain, which takes 40s:
                 20s █████                    x_y.a
                 20s     ░░░░░░░░░░░░░░░█████ x_y.b
             The longest other steps:
-                30s ░░░░████████············ x_y.c
-                30s ░░░░░░░░░░░░███████····· x_y.d
+                30s ░░░░████████··           x_y.c
+                30s ░░░░░░░░░░░░███████···   x_y.d
             █ runs  ░ waits for a worker  · time to spare, given enough workers
 
             With -parallelism 1: 1m40s, 2: 50s, 4: 40s. More workers would gain nothing. This
@@ -286,11 +287,11 @@ class TheChain(Logged):
         found = json.loads(self.report(text, "-json"))["chain"]
         return ", ".join(each["address"] for each in found).replace("x_y.", "")
 
-    def test_it_has_the_last_need_that_ended_before_a_step_began(self):
+    def test_it_has_the_slowest_need_that_ended_before_a_step_began(self):
         self.agree("""
             p+; q+; p=5; q=9; b+; b=1  ->  a[1], b
             p+; q+; p=5; b+; q=9; b=20  ->  a[0], b
-            @00 p+; @05 p=5; @05 q+; @05 b+; @05 q=0; @09 b=4  ->  a[1], b
+            @00 p+; @05 p=5; @05 q+; @05 b+; @05 q=0; @09 b=4  ->  a[0], b
             p=5; q=9; b=1; c=2  ->  a[1], b, c
             z+; p+; z=1; p=5; b+; b=1  ->  a[0], b
             p+; p=5; b+; b~10; !  ->  a[0], b""", self.chain)
