@@ -16,7 +16,7 @@ BY_RELEASE = ("counted", "kept", "defaults", "sets", "hashed", "loose")  # the o
 # Each word of these fields begins with the path of an argument. Others may name an attribute, or a setting of the provider.
 FIELDS_OF_ARGUMENTS = """updates always sometimes shrinks settable climbs appends across when unless migrates counted kept
     defaults sets hashed loose members synonyms includes renamed manifest id spared drops wipes blank guarded boots snapshot
-    protected named exclusive file logs""".split()
+    protected named exclusive file logs retains expires each active covers governs""".split()
 Spans = tuple[tuple[str, str], ...]  # each rule of an argument, with the releases in which it holds
 # The provider works these out from the tags or labels, and knows them in the plan.
 DERIVED = ("tags_all", "terraform_labels", "effective_labels", "effective_annotations")
