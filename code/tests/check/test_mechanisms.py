@@ -40,7 +40,7 @@ MECHANISMS = {
         empty, "tfvars/key-removed-from-an-overridden-terraform-tfvars-is-a-loss"),
     "StackEnvironments.paired_by_state": (second, "tfvars/file-renamed-without-a-backend-is-a-risk"),
     "StackEnvironments.with_split_files": (second, "tfvars/value-moved-to-a-new-incomplete-file-passes"),
-    "StackEnvironments.goes_on_without": (empty, "tfvars/deleted-last-file-that-names-a-bucket-is-a-risk"),
+    "StackEnvironments.goes_on_without": (empty, "tfvars/deleted-last-file-that-only-sets-a-tag-passes"),
     "StackEnvironments.has_edited_file_not_in": (
         empty, "declared-environments/removing-an-environment-and-one-of-its-var-files-hides-no-loss"),
     "with_moved_files": (first, "tfvars/file-moved-to-another-directory-is-the-same-environment"),
