@@ -379,6 +379,16 @@ class DirectForm(Written):
         edited = {**self.CHAIN, "b": {**self.CHAIN["b"], "triggers_replace": 2}}
         self.assertEqual({"a": [], "b": ["a"], "c": ["a", "b"]}, self.recorded(0, edited))
 
+    def test_an_order_through_a_block_without_objects_is_kept(self) -> None:
+        stack = {**self.CHAIN, "b": {**self.CHAIN["b"], "count": 0}}
+        self.assertEqual({"a": [], "c": ["a"]}, self.recorded(0, stack))
+
+    def test_and_so_is_one_through_an_object_that_is_forgotten(self) -> None:
+        self.recorded(0, self.CHAIN)
+        self.done("state", "rm", "terraform_data.b")
+        self.assertIn("terraform_data.a", read_state(self.text(), "x").objects["terraform_data.c"].dependencies)
+
+
 class SameContent(unittest.TestCase):
     """A write is due when an object or an output differs."""
 
