@@ -213,5 +213,5 @@ class WhatTheCloneLacks(Changes):
 class AnUpgradeOfAProvider(Changes):
 
     def test_passes_without_a_promise(self):
-        needs = 'terraform {\n  required_providers {\n    aws = { source = "hashicorp/aws", version = "«5.80.0¦5.81.0»" }\n  }\n}\n'
+        needs = 'terraform {\n  required_providers {\n    aws = { version = "«5.80.0¦5.81.0»" }\n  }\n}\n'
         self.all_pass({"main.tf": needs + PROVIDER + BUCKET}, says="No resource is known to change")
