@@ -210,6 +210,27 @@ class WhatTheCloneLacks(Changes):
         self.all_pass(self.tables('tags = { a = "«a¦b»" }'), self.tables('hash_key = "«a¦b»"', "other/\n"))
 
 
+class ANewOutput(Changes):
+
+    def units(self, value, path="../net", place="net"):
+        files = {"app/main.tf": 'variable "name" {}\nresource "aws_s3_bucket" "a" { bucket = var.name }\n',
+                 "app/terragrunt.hcl": 'locals { sizes = { a = 1 } }\n'
+                                       f'dependency "net" {{ config_path = "{path}" }}\ninputs = {value}\n',
+                 "net/terragrunt.hcl": "inputs = {}", "net/main.tf": 'output "id" { value = "a" }\n'}
+        files.setdefault(f"{place}/terragrunt.hcl", "«¦inputs = {}»")
+        return files | {f"{place}/more.tf": '«¦output "zone" { value = "z" }»'}
+
+    def test_is_a_risk_for_a_reader_that_had_a_fallback(self):
+        self.are_risks(self.units('{ name = lookup(dependency.net.outputs, get_env("KEY"), "none") }'),
+                       self.units('{ name = try(dependency.net.outputs.zone, "none") }'))
+
+    def test_passes_beside_the_fallback_of_something_else(self):
+        self.all_pass(self.units('{ name = dependency.net.outputs, size = lookup(local.sizes, "a", 0) }'))
+
+    def test_of_a_new_stack_passes_if_no_dependency_is_known_to_lead_there(self):
+        self.all_pass(self.units("{ name = try(dependency.net.outputs, {}) }", '../${run_cmd("cat", "which")}', "dns"))
+
+
 class AnUpgradeOfAProvider(Changes):
 
     def test_passes_without_a_promise(self):
