@@ -171,7 +171,7 @@ class NoChangeHasToBeShown(Edited):
         for files in (needs("~> «5¦6».0"), {"main.tf": BUCKET, ".terraform.lock.hcl": lock},
                       BUCKET + block('provider "aws"', 'version = "~> «5¦6».0"')):
             self.assertIn("The aws provider goes from version 5 to 6", self.left_out(files))
-        self.assertEqual("", self.left_out(needs("~> 6.«1¦2»")))
+        self.assertIn("The aws provider may get another version", self.left_out(needs("~> 6.«1¦2»")))
         self.assertIn("to the newest", self.left_out(f"«{needs('~> 5.0')}¦{BUCKET}»"))
         self.assertIn("goes from hashicorp/aws to other/aws", self.left_out(needs('6", source = "«hashicorp¦other»/aws')))
 

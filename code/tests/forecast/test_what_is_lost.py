@@ -16,7 +16,8 @@ class Losses(Specs):
         text = block('variable "x"') + block("aws_vpc.v") + f"«{block(f'{kind}.a', *lines)}¦»"
         found = self.answer(text)
         self.assertEqual(["delete"], [each["action"] for each in found["changes"]])
-        self.assertTrue(found["complete"], row)
+        if not found["complete"]:
+            return found["verdict"]
         first = self.compared(text).out.partition(":")[0]
         return first.removeprefix("This change loses ") if found["findings"] else "nothing"
 
@@ -58,7 +59,7 @@ class ByTheKindOfAManifest(Losses):
             kubernetes_manifest; manifest = { apiVersion = "cluster.x-k8s.io/v1beta1", kind = "Cluster" }  ->  nothing
             kubernetes_manifest; manifest = { apiVersion = "stackgres.io/v1", kind = "SGCluster" }  ->  data
             kubernetes_manifest; manifest = { apiVersion = var.x, kind = "Cluster" }  ->  data
-            kubernetes_manifest; manifest = { apiVersion = "v1", kind = var.x }  ->  nothing""", self.deleted)
+            kubernetes_manifest; manifest = { apiVersion = "v1", kind = var.x }  ->  risk""", self.deleted)
 
     def test_the_kind_is_read_from_a_text_also_beside_unknown_values(self):
         self.agree(r"""
@@ -69,7 +70,7 @@ class ByTheKindOfAManifest(Losses):
             kubernetes_manifest; manifest = yamldecode("apiVersion: v1\nkind: Namespace\nspec: ${aws_vpc.v.id}")  ->  data
             kubectl_manifest; yaml_body = "apiVersion: v1\nkind: Namespace"; apply_only = true  ->  nothing
             kubectl_manifest; yaml_body = "kind: [Namespace"  ->  nothing
-            kubectl_manifest; yaml_body = var.x  ->  nothing""", self.deleted)
+            kubectl_manifest; yaml_body = var.x  ->  risk""", self.deleted)
 
     def test_of_several_documents_the_first_counts(self):
         self.agree(r"""
@@ -82,8 +83,8 @@ class ByTheKindOfAManifest(Losses):
             decode("apiVersion: v1\nkind: Namespace\n---")  ->  data
             decode("apiVersion: v1\nkind: Namespace\nspec: ${var.x}")  ->  data
             decode("apiVersion: v1\nkind: ConfigMap")  ->  nothing
-            decode("kind: [")  ->  nothing
-            decode("")  ->  nothing
+            decode("kind: [")  ->  risk
+            decode("")  ->  risk
             decode_multi("kind: Role\n---\napiVersion: v1\nkind: Namespace")[1]  ->  data""",
                    lambda call: self.deleted(f"kubernetes_manifest; manifest = provider::kubernetes::manifest_{call}"))
 

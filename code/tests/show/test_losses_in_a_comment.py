@@ -97,15 +97,16 @@ class ADeletedStack(Committed):
     def comment(self, *blocks):
         self.commit({"old/main.tf": ROOT_MODULE + "".join(blocks), "app/main.tf": ROOT_MODULE + block("aws_vpc.a")})
         shutil.rmtree(self.path("old"))
-        return self.done("review", "-since=HEAD", "-format=markdown", "-fail-on=risk").partition("<details>")[0]
+        return self.done("review", "-since=HEAD", "-format=markdown", "-fail-on=fail").partition("<details>")[0]
 
-    def test_passes_and_names_what_holds_data(self):
+    def test_names_what_holds_data(self):
         shown = self.comment(block("aws_s3_bucket.files", "count = 2"), block("aws_vpc.a"), *DATABASE.values())
         self.assertIn("4 objects are left behind in old."
                       " Data may stay in `aws_db_instance.orders`, `aws_s3_bucket.files`.\n", shown)
 
     def test_an_ip_address_is_no_data(self):
         self.assertNotIn("Data", self.comment(block("aws_eip.a"), block("aws_vpc.a")))
+        self.assertEqual(0, self.run_main("review", "-since=HEAD").status)
 
     def test_many_log_groups_hide_no_bucket(self):
         self.assertRegex(self.comment(*log_groups(20).values(), block("aws_s3_bucket.z")), "aws_s3_bucket.z.* and 11 more")
