@@ -96,7 +96,8 @@ class QuotesAreAdvisedOnlyForText(Stacks):
         return bool(re.search("(?i)in (double )?quotes", unwrapped(self.refused("validate"))))
 
     def test_code_of_another_language_gets_none(self):
-        values = ("not var.on", "not true", "var.a and var.b", "local.a or local.b", "1 if var.on else 2", "var.a is null",
+        values = ("not var.on", "not true", "true and false",
+                  "var.a and var.b", "local.a or local.b", "1 if var.on else 2", "var.a is null",
                   "aws_vpc.a.id if true", "each.key in local.names", "terraform.workspace is prod")
         self.assertEqual([*filter(self.advises_quotes, values)], [])
 
