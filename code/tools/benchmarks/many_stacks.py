@@ -44,7 +44,7 @@ def bench_declared(options: argparse.Namespace) -> list[str]:
             (top / "base/s0/read.tf").write_text('data "terraform_remote_state" "a" {\n  backend = "local"\n'
                                                  '  config = { path = "../../apps/s0/terraform.tfstate" }\n}\n')
             for words in commands:
-                runs = [measure(minigraph_command(top, words), top, allowed=(0, 2)) for _ in range(options.runs)]
+                runs = [measure(minigraph_command(top, words), top, allowed=(0, 2, 3)) for _ in range(options.runs)]
                 took[words, size] = min(each.processor for each in runs), min(each.mebibytes for each in runs)
     print("\nTwo declared steps, with one edge against them")
     print_table(("command", "stacks in a step", "processor seconds", "MiB"),

@@ -95,7 +95,7 @@ def medians(costs: list[dict[str, Cost]]) -> dict[str, Cost]:
 
 def fastest(command: Sequence[str], directory: Path, runs: int) -> float:
     """Return the least processor time of several runs: a busy machine does not change it much."""
-    allowed = (0, 2) if "review" in command else (0,)  # 2 means findings there, but an error of "why"
+    allowed = (0, 2, 3) if "review" in command else (0,)  # findings and risks there, but an error of "why"
     return min(measure(command, directory, allowed).processor for _ in range(runs))
 
 

@@ -62,7 +62,7 @@ def costs_of_plans(holder: Path, count: int, runs: int) -> dict[str, Cost]:
         commands[f"one {form}"] = [*minigraph_command(top / "s0", "review -json"), f"-plan={holder / form}"]
 
     def cost(name: str) -> Cost:
-        took = measure(commands[name], holder, (0, 2))
+        took = measure(commands[name], holder, (0, 2, 3))
         with open(holder / "log.txt") as log:
             if name in PLAN_FORMS and sum(line.count('"from": "plan"') for line in log) != count:
                 raise SystemExit(f"not all of the {count} {name} plans settle their stack")
