@@ -4,6 +4,7 @@ To import this file does two things for the whole process:
 
 1. main.py and the folders of tools join the path, so each tool can import any other.
 2. The TF_* variables leave the environment, but for those that say where providers come from.
+   So does CI, with which minigraph would hide the uncommitted values of an example.
 
 A tool in a folder reaches this file through the workshop.py of that folder.
 """
@@ -34,7 +35,7 @@ MOST_SECONDS = 900  # only a command that hangs takes so long
 sys.path.insert(0, str(CODE))
 sys.path += [str(TOOLS / folder) for folder in FOLDERS]  # last, as run.py would hide the specs' folder run
 for setting in [*os.environ]:
-    if setting.startswith("TF_") and setting not in PROVIDER_SETTINGS:
+    if setting == "CI" or setting.startswith("TF_") and setting not in PROVIDER_SETTINGS:
         del os.environ[setting]
 
 
