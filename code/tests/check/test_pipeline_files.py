@@ -37,12 +37,16 @@ class APipelineFile(Committed):
         with mock.patch.object(main, "read_bytes", wraps=main.read_bytes) as read:
             self.assertEqual("pass", self.verdict({"ci/tofu.sh": b"\x7fELF\2\1\1" + bytes(10_000) + SETS_STAGE.encode()}))
         sizes = [each.args[1] for each in read.call_args_list if each.args[0].endswith("tofu.sh")]
-        self.assertLessEqual(max(sizes), main.MAX_BACKEND_FILE + 1)
+        self.assertLessEqual(max(sizes), main.BYTES_THAT_TELL_BINARY)
 
     def test_one_beyond_the_limit_may_set_any_variable(self):
         with mock.patch.object(main, "MAX_PIPELINE_FILE", 100):
             self.assertEqual("pass", self.verdict({"scripts/seed": "data\n" * 21}))
             self.assertEqual("risk", self.verdict({"deploy.sh": "true\n" * 21}))
+
+    def test_also_under_an_unusual_name_if_it_passes_one(self):
+        with mock.patch.object(main, "MAX_PIPELINE_FILE", 100):
+            self.assertEqual("risk", self.verdict({"Dockerfile": "RUN true\n" * 21 + "RUN terraform apply -var stage=a\n"}))
 
     def test_but_its_own_edit_is_no_risk(self):
         self.commit({"main.tf": STACK, "load.sh": "cat seed.sql | psql\n", "seed.sql": "data\n" * 21})

@@ -175,15 +175,15 @@ class Reachable(unittest.TestCase):
 class Closure(unittest.TestCase):
 
     def test_it_is_sorted_and_whole(self) -> None:
-        self.assertEqual({"a": ("b", "c"), "b": ("c",), "c": ()}, main.closure(deps("a>b, b>c"), 3))
+        self.assertEqual({"a": ("b", "c"), "b": ("c",), "c": ()}, main.closure(deps("a>b, b>c"), {*"abc"}, 3))
 
     def test_it_is_none_above_the_limit(self) -> None:
-        self.assertIsNone(main.closure(deps("a>b, b>c"), 2))
+        self.assertIsNone(main.closure(deps("a>b, b>c"), {*"abc"}, 2))
 
     def test_it_agrees_with_reachable(self) -> None:
         for graph in random_graphs(200, 8, acyclic=True):
             self.assertEqual({node: tuple(sorted(main.reachable(graph, node))) for node in graph},
-                             main.closure(graph, 10_000))
+                             main.closure(graph, graph.keys(), 10_000))
 
 
 class Inversion(unittest.TestCase):
@@ -216,7 +216,7 @@ class Depth(unittest.TestCase):
 
     def test_what_a_name_needs(self) -> None:
         self.assertEqual(9_999, len(main.reachable(chain(10_000), "n9999")))
-        self.assertIsNone(main.closure(chain(10_000), 1_000_000))
+        self.assertIsNone(main.closure(chain(10_000), chain(10_000).keys(), 1_000_000))
 
     def test_reduction_and_contraction(self) -> None:
         graph = chain(10_000)
@@ -237,7 +237,7 @@ ordered = {name: set(source.sample(names[:place], min(place, source.randrange(4)
 print(main.find_cycle(tangled), main.find_cycles(tangled))
 print(main.waves(ordered), main.critical_path(ordered), main.topological_order(ordered))
 print(main.render_dot(main.transitive_reduction(ordered)), main.render_dot(tangled, red=main.loop_edges(tangled)))
-print(main.closure(ordered, 10000), main.render_dot(main.contract(ordered, names[::2])))
+print(main.closure(ordered, ordered.keys(), 10000), main.render_dot(main.contract(ordered, names[::2])))
 for name in ("cycle", "cycle-eight", "cycle-locals"):
     config = main.load_config(f"fixtures/{name}")
     print(main.cycle_error(config, *main.config_graph(config)))

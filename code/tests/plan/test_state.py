@@ -6,6 +6,7 @@ import json
 import re
 import tempfile
 import unittest
+from unittest import mock
 from decimal import Decimal
 from typing import Any
 
@@ -366,6 +367,12 @@ class DirectForm(Written):
     def test_direct_sets_reach_what_whole_lists_hold(self) -> None:
         self.assertEqual({"a": [], "b": ["a"], "c": ["a", "b"]}, self.recorded(0, self.CHAIN))
         self.assertIn('"minigraph_dependencies": "direct"', self.text())
+
+    def test_the_apply_that_passes_the_limit_says_so(self) -> None:
+        write(self.directory, "main.tf.json", {"resource": {"terraform_data": self.CHAIN}})
+        with mock.patch.object(main, "RECORDED_LIMIT", 0):
+            first, second = ("".join(self.run_main("apply")[1:]) for _ in range(2))
+        self.assertEqual([True, False], ["only the direct" in " ".join(each.split()) for each in (first, second)])
 
     def test_a_smaller_stack_goes_back_to_whole_lists(self) -> None:
         self.recorded(0, self.CHAIN)

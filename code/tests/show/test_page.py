@@ -121,13 +121,17 @@ class IfReplaced(Page):
         with mock.patch.object(main, "MOST_REPLACEMENT_STEPS", 1):
             self.assertEqual(["aws_s3_bucket.b"], [*self.data()["replacements"]])
 
+    def by_interest(self, dependents):
+        graph = {f"output.{name}{at}": {name} for name, count in dependents.items() for at in range(count)}
+        return main.in_order_of_interest(dependents, {**graph, **dict.fromkeys(dependents, set())})
+
     def test_after_that_the_types_take_turns_with_their_largest_hubs(self):
-        behind = {"aws_sns_topic.a": {1, 2, 3, 4}, "aws_sns_topic.b": {1, 2, 3}, "aws_lb.c": {1, 2}, "aws_s3_bucket.d": {1}}
-        self.assertEqual(["aws_s3_bucket.d", "aws_sns_topic.a", "aws_lb.c", "aws_sns_topic.b"], main.in_order_of_interest(behind))
+        self.assertEqual(["aws_s3_bucket.d", "aws_sns_topic.a", "aws_lb.c", "aws_sns_topic.b"], self.by_interest(
+            {"aws_sns_topic.a": 3, "aws_sns_topic.b": 2, "aws_lb.c": 1, "aws_s3_bucket.d": 0}))
 
     def test_what_nothing_depends_on_comes_last(self):
-        behind = {"aws_lb.a": {1, 2, 3}, "aws_lb.b": {1, 2}, "aws_route.leaf": {1}}
-        self.assertEqual(["aws_lb.a", "aws_lb.b", "aws_route.leaf"], main.in_order_of_interest(behind))
+        self.assertEqual(["aws_lb.a", "aws_lb.b", "aws_route.leaf"],
+                         self.by_interest({"aws_lb.a": 2, "aws_lb.b": 1, "aws_route.leaf": 0}))
 
     def test_a_hub_with_hundreds_of_dependents_has_its_forecast(self):
         self.root(block("aws_vpc.hub") + block("aws_subnet.s", "count = 400", "vpc_id = aws_vpc.hub.id"))

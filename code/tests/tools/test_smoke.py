@@ -95,7 +95,7 @@ class OurGraphCountsAsItIsPrinted(Smoke):
         self.assertEqual(["only in minigraph: flag -> left"], self.differences("main.reduced_around = lambda deps: deps"))
 
     def test_an_edge_that_is_lost_with_the_local_value_on_its_way_is_a_difference(self):
-        fault = "main.contract = lambda deps, keep: {node: deps[node] & set(keep) for node in keep}"
+        fault = "main.contract = lambda deps, keep, *_: {node: deps[node] & set(keep) for node in keep}"
         self.assertEqual(["only in tofu: roof -> right"], self.differences(fault))
 
     def test_a_node_that_is_no_resource_is_a_difference(self):
