@@ -1,4 +1,5 @@
 """An apply asks nobody, so it destroys no bytes that it did not write."""
+import errno
 import os
 from pathlib import Path
 from unittest import mock
@@ -65,6 +66,28 @@ class AForeignFileIsKept(Overwriting):
         [copy] = Path(self.path(FOLDER)).glob("[!.]*")
         modes = [os.stat(self.path(each)).st_mode & 0o777 for each in ("a.txt", FOLDER)]
         self.assertEqual((inode, "new", [0o640, 0o700]), (copy.stat().st_ino, self.text("a.txt"), modes))
+
+    def test_but_it_is_copied_if_it_has_another_name(self):
+        os.link(self.path("a.txt"), self.path("twin.txt"))
+        with mock.patch.object(main, "MAX_COMPARED_FILE", 3):
+            self.done("apply")
+        self.assertEqual(("new", ["mine"]), (self.text("twin.txt"), self.kept()))
+
+    def test_one_that_cannot_be_written_stays_and_gets_no_copy(self):
+        def refusing(path, mode="r", *more, **named):
+            if mode == "ab":
+                raise PermissionError(errno.EACCES, "Permission denied")
+            return open(path, mode, *more, **named)
+        with mock.patch.object(main, "MAX_COMPARED_FILE", 3), mock.patch("main.open", refusing, create=True), \
+                mock.patch("time.sleep"):
+            self.refused("apply")
+        self.assertEqual(("mine", []), (self.text("a.txt"), self.kept()))
+
+    def test_in_another_folder_if_another_user_has_made_the_usual_one(self):
+        os.mkdir(self.path(FOLDER))
+        with mock.patch("os.access", lambda path, _: not path.endswith(FOLDER)):
+            self.done("apply")
+        self.assertEqual(["mine"], [each.read_text() for each in Path(self.directory).glob(f"{FOLDER}.*/[!.]*")])
 
     def test_or_else_it_is_not_overwritten(self):
         self.files({FOLDER: "this is no folder"})

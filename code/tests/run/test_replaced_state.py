@@ -77,6 +77,9 @@ class AFileWithTheSameTextGetsTheWork(DuringAnApply):
     def test_after_an_editor_has_added_a_newline(self):
         self.assert_saved(self.apply(lambda text: text + " \n"))
 
+    def test_after_a_formatter(self):
+        self.assert_saved(self.apply(lambda _: json.dumps(json.loads(self.text()), indent=4, sort_keys=True)))
+
     def test_without_a_lock(self):
         self.assert_saved(self.apply(str, "-lock=false"))
 
@@ -91,6 +94,19 @@ class AFileWithTheSameTextGetsTheWork(DuringAnApply):
                             shutil.copytree(self.directory, self.path("killed")))
                 self.apply(edit)
                 self.assertEqual("local_file.f a b", self.held(f"-state=killed/{STATE}"))
+
+
+class AnApplyGoesOn(DuringAnApply):
+
+    def test_if_git_restores_what_was_committed_during_the_run_before(self):
+        ran = self.apply(lambda text: " " + json.dumps({**json.loads(text), "resources": []}))
+        self.assertEqual((0, "local_file.f a b"), (ran.status, self.held()))
+
+    def test_if_the_folder_of_the_state_is_removed(self):
+        self.files({"states/a": self.committed})
+        self.before(main.TerraformData, "create", lambda: shutil.rmtree(self.path("states")))
+        self.done("apply", "-state=states/a")
+        self.assertEqual(3, len(json.loads(self.text("states/a"))["resources"]))
 
 
 class AnyOtherFileIsLeftAlone(DuringAnApply):

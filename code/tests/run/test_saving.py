@@ -71,6 +71,15 @@ class ARunSavesAsItGoes(Engine):
         self.assertIn("is left as it was", " ".join(self.run_main("apply", "-state-out=other").err.split()))
         self.assertEqual(before, self.text("other"))
 
+    def test_but_an_apply_fills_one_that_is_empty_or_has_an_earlier_state(self):
+        self.applied(thing("a"))
+        earlier = self.text()
+        self.applied(thing("a") + thing("b"))
+        for text in ("", earlier):
+            self.files({"other": text})
+            self.done("apply", "-state-out=other")
+            self.assertEqual(self.state()["resources"], json.loads(self.text("other"))["resources"])
+
 
 class AnEmptyStateFile(Engine):
 
