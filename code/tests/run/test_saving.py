@@ -83,6 +83,11 @@ class ARunSavesAsItGoes(Engine):
 
 class AnEmptyStateFile(Engine):
 
+    def test_is_a_state_without_objects_while_a_first_apply_runs(self):
+        self.files({STATE: "", ".terraform.tfstate.journal": "its header"})
+        with mock.patch.object(main, "is_in_use", return_value=True), mock.patch("time.sleep"):
+            self.assertEqual("", self.done("state", "list"))
+
     def test_is_not_made_by_a_plan(self):
         self.root(thing("a"))
         with mock.patch.object(main, "remove_locked_file"):
