@@ -62,6 +62,13 @@ class AFailedCreate(Logs):
                 self.assertIn(f"{needed}, as a depends_on points the wrong way", answer)
                 self.assertNotRegex(answer, r"(?i)time_sleep|No rule of|(apply|try) again|second apply|may work")
 
+    def test_the_new_depends_on_is_placed_at_the_block_that_has_to_wait(self):
+        bucket = "bucket = aws_s3_bucket.b.id"
+        files = {"main.tf": block("aws_s3_bucket.b"), "acl.tf": block("aws_s3_bucket_acl.a", bucket),
+                 "owner.tf": block("aws_s3_bucket_ownership_controls.o", bucket, "depends_on = [aws_s3_bucket_acl.a]")}
+        log = "aws_s3_bucket_acl.a: Creating...\n" + error(self.ERRORS["aws_s3_bucket_acl"], "  with aws_s3_bucket_acl.a,")
+        self.assertIn("at acl.tf:1", self.answer(files, log))
+
 
 class AFailedDestroy(Logs):
     NETWORK = block("aws_vpc.main") + block("aws_subnet.nodes", "vpc_id = aws_vpc.main.id") + block(

@@ -115,6 +115,14 @@ class WhereSuchATextCounts(Quoting):
                     self.assertEqual(self.findings(), [])
                     self.assertNotIn(HEADING, self.told("validate"))
 
+    def test_not_as_a_label_beside_the_reference_itself(self):
+        self.lay_out({"main.tf": block("terraform_data.app", 'input = ["random_pet.name.id", random_pet.name.id]')})
+        self.assertEqual([], self.findings())
+
+    def test_the_mended_line_picks_an_instance_where_one_is_needed(self):
+        self.lay_out(native("random_pet.many.id"))
+        self.assertIn("input = random_pet.many[0].id", self.told("validate"))
+
     def test_not_where_no_value_is_meant(self):
         for files in ({"main.tf": block('output "a"', "value = 1", 'description = "random_pet.name.id"')},
                       {"main.tf": block('variable "a"', 'default = "random_pet.name.id"')},

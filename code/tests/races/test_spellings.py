@@ -33,7 +33,8 @@ class EachRuleKeepsItsFinding(Stacks):
             for row, example in zip(main.HIDDEN, EXAMPLES):
                 # Without a shared object, nothing shows that two modules work in one account.
                 is_note = row.weak or are_siblings or are_apart and row.shared == main.SAME_MODULE
-                for is_reversed in (False,) if makes_cycle else (False, True):
+                is_either_order_right = row.may_follow == "."
+                for is_reversed in (False,) if makes_cycle or is_either_order_right else (False, True):
                     with self.subTest(name, waiter=[*example][-1], is_reversed=is_reversed):
                         found = self.finding(row, Respelled(example, spelling, is_reversed).files())
                         self.assertEqual((found["level"], WRONG_WAY in found["message"]),
@@ -166,6 +167,22 @@ class ADependsOnOnTheWrongSide(Finding):
             with self.subTest(rest):
                 [found] = self.findings(ROLE + rest)
                 self.assertIn(WRONG_WAY, found["message"])
+
+    def test_an_order_that_can_be_meant_is_left_alone(self):
+        def release(*lines):
+            return (block("aws_eks_cluster.c") + block("helm_release.r", "name = aws_eks_cluster.c.name", *lines)
+                    + block("aws_eks_node_group.n", "cluster_name = aws_eks_cluster.c.name", "depends_on = [helm_release.r]"))
+        bucket = "bucket = aws_s3_bucket.b.id"
+        for text in (release('chart = "cilium"'), release('chart = "shop"', "wait = false"),
+                     block("aws_s3_bucket.b") + block("aws_s3_bucket_acl.a", bucket)
+                     + block("aws_s3_bucket_ownership_controls.o", bucket, "depends_on = [aws_s3_bucket_acl.a]",
+                             'rule { object_ownership = "BucketOwnerEnforced" }'),
+                     block("data.aws_ssm_parameter.old", 'name = "/v"') + block(
+                         "aws_ssm_parameter.new", 'name = "/v"', "overwrite = true",
+                         "depends_on = [data.aws_ssm_parameter.old]")):
+            with self.subTest(text):
+                self.assertEqual([], self.findings(text))
+        self.assertEqual(1, len(self.findings(release('chart = "shop"'))))
 
     def test_a_block_that_takes_a_value_from_the_waiter_is_its_consequence(self):
         for rest in (policy("policy = aws_eks_cluster.app.arn"),
