@@ -36,12 +36,13 @@ from benchmarks.real_plans import bench_plans
 from benchmarks.shapes import SHAPES
 from benchmarks.startup import bench_startup
 
-# The last one imports main.py, and our own peak of memory would count for each child after that.
+# Our own peak of memory counts for each later child. So the first needs little, and the last imports main.py.
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
+    "growth": bench_growth,
     "questions": bench_questions, "joins": bench_joins, "startup": bench_startup, "modules": bench_modules,
     "lookups": bench_lookups, "declared": bench_declared, "repositories": bench_repositories,
     "edits": bench_edits, "blocks": bench_blocks, "platform": bench_platform, "values": bench_values,
-    "growth": bench_growth, "plans": bench_plans, "layout": bench_layout}
+    "plans": bench_plans, "layout": bench_layout}
 
 
 def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
