@@ -308,12 +308,12 @@ class OtherNumbersOfWorkers(unittest.TestCase):
     def test_first_come_first_served_even_where_another_order_is_shorter(self) -> None:
         graph = deps("long>first, first, short, other")
         seconds = {"first": 1.0, "short": 5.0, "other": 5.0, "long": 10.0}
-        self.assertEqual({1: 21, 2: 15, 3: 11}, main.predicted_times(graph, seconds, (1, 2, 3)))
+        self.assertEqual([21, 15, 11], [*map(main.Simulator(graph, seconds).total, (1, 2, 3))])
 
     def test_a_local_queues_for_a_worker_like_a_step(self) -> None:
         graph, seconds = deps("b>local.l, local.l>a, c>a, d>a"), {"a": 1.0, "c": 4.0, "d": 4.0, "b": 2.0}
-        direct = main.predicted_times(deps("b>a, c>a, d>a"), {**seconds, "b": 2.0, "c": 4.0}, [2])[2]
-        self.assertEqual((7, 7), (direct, main.predicted_times(graph, seconds, [2])[2]))
+        direct = main.Simulator(deps("b>a, c>a, d>a"), seconds).total(2)
+        self.assertEqual((7, 7), (direct, main.Simulator(graph, seconds).total(2)))
 
 
 class TheReport(unittest.TestCase):

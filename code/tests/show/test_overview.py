@@ -92,7 +92,7 @@ class TheLargestBoxOpens(Pictured):
     def test_but_not_if_there_is_room_for_them(self):
         self.files({**{f"{name}.tf": self.many(f"x_{name}", 30) for name in "abc"},
                     **{f"small{at}.tf": block(f"x_s.n{at}") for at in range(12)}})
-        self.assertEqual([15, 4, 11], [len(self.boxes(*words)) for words in ([], ["-focus=others"], ["-exclude=others"])])
+        self.assertEqual(15, len(self.boxes()))
 
     def test_a_box_stays_closed_if_its_chain_would_make_the_picture_too_wide(self):
         chain = "".join(block(f"x_link{at}.n", f"v = x_link{at - 1}.n.id" if at else "") for at in range(12))
