@@ -65,6 +65,11 @@ class WhatFailsInOpenTofuFailsHere(Engine):
         self.applied(self.NULLS + output("o", "[%s]" % ", ".join(values)))
         self.assertEqual(values, dict(zip(values, self.value("o"))))
 
+    def test_too_long_a_chain_of_operators_is_refused_with_that_reason(self):
+        for link in ("7 - ", "1 / ", "true == "):
+            self.root(output("o", link * 400 + "1"))
+            self.assertIn("Split it into local values.", " ".join(self.refused("plan").split()))
+
     def test_the_rest_is_refused_with_the_function_and_the_reason(self):
         for code, words in (('regex("\\\\p{Han}", "a")', "cannot compute regex() names a script"),
                             ('format("%#x", 1)', "cannot compute format() rare flag"),

@@ -120,9 +120,35 @@ def wide_object(size: int) -> Shape:
         "plan", "apply", "diff", *CHECK)
 
 
+def long_depends_on(size: int) -> Shape:
+    """One resource lists all others in its depends_on, and most of those need the first."""
+    return with_edit({"main.tf": (
+        'resource "terraform_data" "r0" { input = "blue" }\n'
+        + repeated('resource "terraform_data" "r@" { input = terraform_data.r0.id }\n', size, start=1)
+        + f'resource "terraform_data" "last" {{ depends_on = [{repeated("terraform_data.r@, ", size)}] }}\n')},
+        "review", *CHECK)
+
+
+def accepted_losses(size: int) -> Shape:
+    """Each bucket is replaced, and has a comment that accepts it."""
+    bucket = 'resource "aws_s3_bucket" "b@" { bucket = "%s-@" }\n'
+    accepted = "# minigraph:ignore It is a cache.\n" + bucket % "green"
+    return Shape({"main.tf": repeated(bucket % "blue", size)}, {"main.tf": repeated(accepted, size)}, CHECK)
+
+
+def refusals(size: int) -> Shape:
+    """The log of an apply in which the cloud refuses each tenth topic."""
+    count = size // 10 + 2
+    topics = repeated('resource "aws_sns_topic" "t@" { name = "news-@" }\n', 10 * count)
+    error = "\nError: creating SNS Topic (news-@0): AccessDenied\n\n  with aws_sns_topic.t@0,\n"
+    log = repeated("aws_sns_topic.t@0: Creating...\n", count, start=1) + repeated(error, count, start=1)
+    return Shape({"main.tf": topics}, {"apply.log": log}, ("explain apply.log",))
+
+
 SHAPES: tuple[Callable[[int], Shape], ...] = (
     funnel, deep_modules, long_calculation, partners, renames,
-    shared_policy, accounts, handover, file_for_each, wide_object)
+    shared_policy, accounts, handover, file_for_each, wide_object,
+    long_depends_on, accepted_losses, refusals)
 
 
 def costs_of(shape: Shape, runs: int) -> dict[str, Cost]:
