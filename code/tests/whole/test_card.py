@@ -85,3 +85,7 @@ class TheWalker(InStack):
         self.stack({"terraform_data": {"a": {}}})
         imports = python("-X", "importtime", str(CODE / "main.py"), "order", directory=self.directory).stderr
         self.assertEqual((True, False), ("json" in imports, "concurrent" in imports))
+
+    def test_what_few_commands_need_is_not_imported_at_the_start(self):
+        found = python("-S", "-c", "import sys, main; print(*sys.modules)", directory=CODE).stdout.split()
+        self.assertEqual({"json"}, {"base64", "difflib", "glob", "json", "textwrap"}.intersection(found))
