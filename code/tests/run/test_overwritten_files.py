@@ -31,9 +31,14 @@ class AForeignFileIsKept(Overwriting):
         self.root(file())
 
     def test_in_a_folder_that_git_ignores_and_the_apply_names_the_copy(self):
-        told = unwrapped(self.run_main("apply").err)
+        ran = self.run_main("apply")
+        name = unwrapped(ran.out).partition("is kept as ")[2].split()[0].rstrip(".")
         self.assertEqual(("new", ["mine"], "*\n"), (self.text("a.txt"), self.kept(), self.text(f"{FOLDER}/.gitignore")))
-        self.assertEqual("mine", Path(told.partition("is kept as ")[2].strip().rstrip(".")).read_text())
+        self.assertEqual(("mine", ""), (Path(name).read_text(), ran.err))
+
+    def test_a_json_log_stays_json_so_the_name_goes_to_stderr(self):
+        ran = self.run_main("apply", "-json", "-auto-approve")
+        self.assertEqual([False, True], ["is kept as" in unwrapped(text) for text in (ran.out, ran.err)])
 
     def test_each_time_and_a_later_repair_does_not_replace_it(self):
         self.done("apply")
