@@ -59,7 +59,8 @@ class AWaitForAWorker(Waiting):
     def test_is_not_sure_in_a_destroy_whose_workers_the_log_does_not_tell(self):
         log = log_of("-a 0 4, -b 4 8")
         self.assertEqual(({"b": 4}, {}, True), self.causes(blocks("ab"), log))
-        self.assertIn("That is not sure", self.asked(blocks("ab"), log))
+        self.assertRegex(unwrapped(self.asked(blocks("ab"), log)),
+                         "may have decided.*That is not sure.*too low, if the run had only 1 worker:")
         self.assertNotIn("That is not sure", self.asked(blocks("ab"), "tofu destroy -parallelism=1\n" + log))
 
 

@@ -18,7 +18,9 @@ class AGrantOrAPause(Explaining):
 
     def test_supplies_no_object_that_nothing_makes(self):
         for error, noun in (("Source image 1.dkr.ecr.aws/api:1 does not exist", "image"),
-                            ("The specified bucket does not exist", "bucket"), ("Layer 'tools-3' was not found", "layer")):
+                            ("The specified bucket does not exist", "bucket"), ("Layer 'tools-3' was not found", "layer"),
+                            ("The subnet ID 'subnet-0abc1234' does not exist", "subnet"),
+                            ("Queue with name jobs-1 not found", "queue"), ("The topic ARN does not exist", "topic")):
             with self.subTest(error):
                 told = self.explained(ROLE + FUNCTION, log(error))
                 self.assertIn(f"no block here that makes that {noun}", told)
@@ -37,6 +39,8 @@ class AGrantOrAPause(Explaining):
                 ("azurerm_linux_web_app.a", block("identity"), "Principal 3f2a9c1e5b7d does not exist"),
                 ("google_project_service.a", "", "Service account service-1@gcp-sa-x.iam.gserviceaccount.com does not exist"),
                 ("github_team.a", 'name = "Web Team"', "Team web-team not found"),
+                ("aws_eip.a", "", "The allocation ID 'eipalloc-0123456789' does not exist"),
+                ("aws_subnet.a", "", "The subnet ID 'subnet-0abc1234' does not exist"),
                 ("aws_ec2_transit_gateway.a", "", "Transit Gateway tgw-0123456789 was deleted or does not exist")):
             with self.subTest(maker):
                 files = block(maker, lines) + block("x_rule.a", f"depends_on = [{maker}]") + block("random_id.a")
@@ -50,6 +54,32 @@ class AGrantOrAPause(Explaining):
         push = block("terraform_data.push", block('provisioner "local-exec"', 'command = "make push"'))
         self.assertIn("If what terraform_data.push runs makes it",
                       self.explained(ROLE + FUNCTION + push, log("Source image api:1 does not exist")))
+
+    def test_so_is_a_template_of_the_cloud(self):
+        for kind in ("aws_cloudformation_stack", "azurerm_resource_group_template_deployment"):
+            self.assertIn(f"If what {kind}.a runs makes it",
+                          self.explained(ROLE + FUNCTION + block(f"{kind}.a"), log("Bucket b-1 does not exist")))
+
+    def test_a_subscription_is_no_script(self):
+        files = ROLE + FUNCTION + block("aws_sns_topic_subscription.a")
+        self.assertNotIn("subscription", self.explained(files, log("Bucket b-1 does not exist")))
+
+
+class ANameThatNoBlockMakes(Explaining):
+
+    def told(self, line, error):
+        return self.explained(ROLE + block("aws_s3_bucket.a", 'bucket = "acme-code"')
+                              + block("aws_lambda_function.a", line), log(error, beside="aws_s3_bucket.a"))
+
+    def test_is_shown_with_its_line(self):
+        self.assertRegex(self.told('layers = ["layer:deps:7"]', "Layer layer:deps:7 does not exist"),
+                         r"correct its name.*layer:deps:7.*main.tf:\d")
+
+    def test_is_not_blamed_on_a_block_with_another_name(self):
+        error = "The specified bucket does not exist"
+        self.assertNotIn("aws_s3_bucket.a", self.told('s3_bucket = "other-code"', error))
+        for line in ('s3_bucket = "acme-code"', "s3_bucket = aws_iam_role.a.id", ""):
+            self.assertIn("aws_s3_bucket.a", self.told(line, error), line)
 
 
 class AGuessOfWhyThatRanAtTheSameTime(Explaining):

@@ -98,6 +98,61 @@ class TheWay(Across):
             self.assertIn("cycle of stacks", unwrapped(run(self.path("net"), *words).out))
 
 
+class AWholeObject(Across):
+    APP = reads("net") + subnet("a", f"{NET}.all.a") + subnet("b", f"{NET}.all.b")
+    OUTPUTS = output("a", "aws_vpc.a.id") + output("b", "aws_vpc.b.id")
+
+    def test_of_a_module_keeps_its_outputs_apart(self):
+        self.files({"m/main.tf": block('variable "id"') + output("a", "var.id") + output("b", '"b"')})
+        self.stacks(block('module "m"', 'source = "../m"', "id = aws_vpc.a.id") + output("all", "module.m"), app=self.APP)
+        self.assertEqual(["app replace aws_subnet.a"], self.changes())
+
+    def test_of_a_state_that_is_handed_on_keeps_its_outputs_apart(self):
+        self.stacks(self.OUTPUTS, hub=reads("net") + output("all", NET),
+                    app=self.APP.replace('key = "net"', 'key = "hub"'))
+        self.assertEqual(["app replace aws_subnet.a"], self.changes())
+
+    def test_of_a_resource_gives_its_new_id(self):
+        self.stacks(output("all", "aws_vpc.a"), app=reads("net") + subnet("a", f"{NET}.all.id"))
+        self.assertEqual(["app replace aws_subnet.a"], self.changes())
+
+
+class AnInputOfAUnit(Across):
+    INCLUDE = block('include "a"', 'path = "../common.hcl"')
+    READ = block("locals", 'common = read_terragrunt_config("../common.hcl")')
+
+    def users_with(self, own):
+        common = block('dependency "net"', 'config_path = "${get_repo_root()}/net"')
+        self.files({"net/terragrunt.hcl": "", "app/terragrunt.hcl": own + "\n",
+                    "common.hcl": common + "inputs = { id = dependency.net.outputs.id }\n"})
+        self.stacks(output("id", "aws_vpc.a.id"), app=block('variable "id"') + block('variable "other"')
+                    + subnet("a", "var.id") + subnet("b", "var.other"))
+        return self.users()
+
+    def test_counts_if_it_is_included(self):
+        for own in ("", 'inputs = { other = "x" }', 'inputs = get_env("A", "") == "" ? { id = "x" } : {}'):
+            self.assertEqual("app:a", self.users_with(self.INCLUDE + own), own)
+
+    def test_does_not_count_if_the_unit_overrides_it(self):
+        deep = block('include "a"', 'path = "../common.hcl"', 'merge_strategy = "deep"')
+        for own in (self.INCLUDE + 'inputs = { id = "x" }', self.INCLUDE + 'inputs = merge({ id = get_env("ID") })',
+                    deep + 'inputs = { id = "x" }'):
+            self.assertEqual("", self.users_with(own), own)
+
+    def test_does_not_count_if_it_is_always_a_mock(self):
+        mocked = block('dependency "net"', 'config_path = "../net"', "skip_outputs = true", 'mock_outputs = { id = "x" }')
+        self.assertEqual("", self.users_with(mocked + "inputs = { id = dependency.net.outputs.id }"))
+
+    def test_may_come_from_a_file_that_is_only_read(self):
+        for inputs in ("{ id = local.common.dependency.net.outputs.id, other = 1 }", "merge(local.common.inputs, {})",
+                       '{ id = "${local.common["inputs"].id}-a" }'):
+            self.assertEqual("app:a?", self.users_with(f"{self.READ}inputs = {inputs}"), inputs)
+            self.assertEqual(["app replace aws_subnet.a?"], self.changes(), inputs)
+
+    def test_comes_from_no_such_file_if_it_takes_nothing_from_there(self):
+        self.assertEqual("", self.users_with(self.READ + 'inputs = { id = "x" }'))
+
+
 class WhereSightEnds(Across):
     ID = output("id", "aws_vpc.a.id")
     CHOSEN = block('variable "key"') + reads("net").replace('key = "net"', "key = var.key")
@@ -126,6 +181,16 @@ class WhereSightEnds(Across):
         self.commit({"m/main.tf": VPCS, "net/terragrunt.hcl": block("terraform", 'source = "../m"'),
                      "app/terragrunt.hcl": unit()})
         self.assertRegex(unwrapped(run(self.path("m"), "why", "aws_vpc.a").out), r"may use it through \S*net\.")
+
+    def test_a_module_names_the_stack_that_calls_it(self):
+        self.files({"m/main.tf": VPCS + self.ID})
+        self.stacks(block('module "m"', 'source = "../m"'), app="")
+        self.assertRegex(unwrapped(run(self.path("m"), "why", "aws_vpc.a").out), r"may use it through \S*net\.")
+
+    def test_an_output_may_have_readers_outside_of_the_only_stack(self):
+        self.stacks(self.ID)
+        self.assertIn("Needed by no other resource of this stack.", run(self.path("net"), "why", "aws_vpc.a").out)
+        self.assertIn("Needed by no other resource.", run(self.path("net"), "why", "aws_vpc.b").out)
 
     def test_a_doubt_leads_into_no_other_environment(self):
         self.commit({"dev/net/main.tf": stack("dev/net") + VPCS + self.ID,
