@@ -195,6 +195,44 @@ class AHiddenKey(InJob):
 
 class WithoutARevision(InJob):
 
+    QUESTIONS = ("validate", "validate -json", "order -all", "order -json", "graph -json", "graph -format=html")
+
+    def assert_hidden_only_in_a_job(self, *forms):
+        def told(form):
+            ran = self.run_main(*form.split())
+            return (ran.out + ran.err).lower(), ran.status
+        in_job = {form: told(form) for form in forms}
+        del os.environ["CI"]
+        at_home = {form: told(form) for form in forms}
+        self.assertEqual([], [form for form in forms if PIECE in in_job[form][0]])
+        self.assertEqual([each[1] for each in at_home.values()], [each[1] for each in in_job.values()])
+        self.assertIn(PIECE, "".join(each[0] for each in at_home.values()))
+
+    def test_no_question_quotes_a_line_of_an_ignored_file(self):
+        self.change({"main.tf": bucket('bucket = "«a¦b»"')})
+        self.files({"local.tf": block("locals", f'v = "{CANARY}" oops')})
+        self.assert_hidden_only_in_a_job(*self.QUESTIONS, "why aws_s3_bucket.a", "diff -replace=aws_s3_bucket.a")
+
+    def test_a_replacement_has_no_key_of_an_ignored_file(self):
+        self.change({"main.tf": ROOT_MODULE + VARIABLE + bucket("for_each = toset([upper(var.v)])", 'bucket = "«a¦b»"')})
+        self.files({"local.auto.tfvars": f'v = "{CANARY}"\n'})
+        self.assert_hidden_only_in_a_job("why aws_s3_bucket.a -all", *(
+            f"{form} -replace=aws_s3_bucket.a"
+            for form in ("review -all", "review -format=markdown", "diff -json", "order", "graph")))
+
+    def test_an_edge_between_stacks_has_no_key_of_a_state_that_a_job_has_written(self):
+        reader = ROOT_MODULE + block('data "terraform_remote_state" "r"', 'backend = "s3"',
+                                     'config = { bucket = "b", key = "FILL/b" }')
+        self.change({"a/main.tf": ROOT_MODULE + bucket('bucket = "«a¦b»"'), "b/main.tf": reader})
+        self.files({"b/main.tf": reader.replace("FILL", CANARY)})
+        self.assert_hidden_only_in_a_job(*self.QUESTIONS, "why b")
+
+    def test_an_edge_between_stacks_has_no_name_that_an_ignored_file_gives_to_a_lookup(self):
+        start, name = ROOT_MODULE + block('variable "v"'), 'bucket = "${var.v}-«a¦b»"'
+        self.change({"a/main.tf": start + bucket(name), "b/main.tf": start + block('data "aws_s3_bucket" "a"', name)})
+        self.files({f"{stack}/local.auto.tfvars": f'v = "{CANARY}"\n' for stack in "ab"})
+        self.assert_hidden_only_in_a_job(*self.QUESTIONS, "why b a")
+
     def test_a_job_quotes_no_line_of_an_ignored_file(self):
         self.change({"main.tf": bucket('bucket = "«a¦b»"')})
         self.files({"local.tf": block("locals", f'v = "{CANARY}" oops')})
