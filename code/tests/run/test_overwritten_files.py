@@ -172,3 +172,9 @@ class ADestroy(Overwriting):
             self.applied(file())
             ran = self.run_main("destroy")
             self.assertEqual(is_named, FOLDER in ran.out + ran.err)
+
+    def test_names_the_folder_of_a_second_user_too(self):
+        self.files({f"{FOLDER}.0a1b2c/copy": "an old secret"})
+        self.applied(file())
+        ran = self.run_main("destroy")
+        self.assertIn(f"{FOLDER}.0a1b2c", ran.out + ran.err)

@@ -110,7 +110,8 @@ class AJournal(AfterAKill):
 
             terraform.tfstate and .terraform.tfstate.journal, the journal of an interrupted
             run, have different lineages. Nothing was changed. Restore the right state
-            file, or move the journal away.""")
+            file, or move the journal away. If you have switched branches since that run,
+            switch back first.""")
 
     def test_a_damaged_one_is_refused(self):
         self.root(FILE)
