@@ -111,6 +111,17 @@ class OneVerdict(Committed):
         self.commit({"s3.tfstate.tf": BUCKET})
         self.assertEqual(2, self.reviewed({"s3.tfstate.tf": block("aws_s3_bucket.a", 'bucket = "b"')})[0])
 
+    def test_an_archive_that_is_larger_than_a_value_is_followed_by_its_checksum(self):
+        def verdict(text, before, after):
+            self.commit({"main.tf": text, "f.jar": before * 2000})
+            self.files({"f.jar": after * 2000})
+            with mock.patch.object(main, "MAX_VALUE_SIZE", 1000):
+                return json.loads(self.run_main("review", "-since=HEAD", "-json").out)["verdict"]
+        self.assertEqual("pass", verdict(block("aws_lambda_function.a", 'source_code_hash = filesha1("f.jar")'), "a", "b"))
+        bucket = block("aws_s3_bucket.a", 'bucket = filemd5("f.jar")')
+        self.assertEqual(["fail", "pass"], [verdict(bucket, "a", "b"), verdict(bucket, "c", "c")])
+        self.assertEqual("risk", verdict(block("aws_s3_bucket.a", 'bucket = filebase64("f.jar")'), "d", "e"))
+
 
 class NoChangeHasToBeShown(Edited):
 

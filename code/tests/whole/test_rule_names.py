@@ -6,7 +6,7 @@ import unittest
 
 from support import CODE, main
 
-OF_ERRORS = {"provider-settings"}  # facts about an error, which are no findings of a review
+OF_ERRORS = {"not-made", "provider-settings"}  # facts about an error, which are no findings of a review
 PLACES = {"FindingFacts": 0, "finding_from": 1, "rule_named": 0}
 
 
