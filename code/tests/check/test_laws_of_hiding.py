@@ -3,6 +3,7 @@ import json
 import os
 import re
 import sys
+from unittest import mock
 
 from native import ROOT_MODULE, Committed, block
 from support import main
@@ -299,6 +300,14 @@ class HidingGrowsWithTheInput(InJob):
     def test_for_one_block_that_reads_many_files(self):
         self.assert_linear({"main.tf": bucket('for_each = fileset(".", "f*")', "bucket = file(each.key)")},
                            {"f#": "OLD#"})
+
+    def test_for_the_keys_of_a_folder_of_built_files(self):
+        self.commit({".gitignore": "dist\n", "main.tf": bucket('for_each = fileset("dist", "*")',
+                                                               'bucket = filemd5("dist/${each.key}")')})
+        self.files({f"dist/f{number}": f"text {number}" for number in range(20)})
+        with mock.patch.object(main.Uncommitted, "is_in_private_line", return_value=False) as search:
+            self.done("diff", "-replace=aws_s3_bucket.a")
+        self.assertLess(search.call_count, 5)
 
     def test_for_many_edited_stacks(self):
         self.assert_linear({}, {"s#/main.tf": ROOT_MODULE + block("locals", 'v = "OLD#"') + bucket("bucket = local.v")})

@@ -46,6 +46,13 @@ class AGrantOrAPause(Explaining):
                 files = block(maker, lines) + block("x_rule.a", f"depends_on = [{maker}]") + block("random_id.a")
                 self.assertIn("time_sleep", self.explained(files, log(error, "x_rule.a", maker, "random_id.a")))
 
+    def test_a_pause_also_follows_the_block_that_gives_the_missing_id(self):
+        for line, thing in (("security_group_id = x_cluster.a.config[0].group_id", "security group"),
+                            ("volume_id = x_cluster.a.disk[0].id", "volume"), ("subnet_ids = [x_cluster.a.net]", "subnet")):
+            files = block("x_cluster.a") + block("x_rule.a", line) + block("random_id.a")
+            error = f"The {thing} ID 'x-0abc12345' does not exist"
+            self.assertIn("time_sleep", self.explained(files, log(error, "x_rule.a", "x_cluster.a", "random_id.a")), line)
+
     def test_a_block_whose_name_is_not_known_may_make_it(self):
         image = block("docker_registry_image.a", 'name = "${aws_iam_role.a.id}:1"')
         self.assertNotIn("no block here", self.explained(ROLE + FUNCTION + image, log("Source image a.io/api:1 does not exist")))

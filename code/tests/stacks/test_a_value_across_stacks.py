@@ -139,6 +139,18 @@ class AnInputOfAUnit(Across):
                     deep + 'inputs = { id = "x" }'):
             self.assertEqual("", self.users_with(own), own)
 
+    def test_counts_if_the_unit_hands_it_on_from_an_exposed_include(self):
+        exposed = block('include "a"', 'path = "../common.hcl"', "expose = true")
+        for inputs, users in (("merge(include.a.inputs, { other = 1 })", "app:a"),
+                              ("{ id = upper(include.a.inputs.id) }", "app:a"),
+                              ('{ id = "x", other = include.a.inputs.id }', "app:b?")):
+            self.assertEqual(users, self.users_with(f"{exposed}inputs = {inputs}"), inputs)
+
+    def test_may_count_if_the_shell_switches_its_dependency_on(self):
+        optional = block('dependency "net"', 'config_path = "../net"', 'enabled = get_env("ON", "") != ""',
+                         'mock_outputs = { id = "x" }')
+        self.assertEqual("app:a?", self.users_with(optional + "inputs = { id = dependency.net.outputs.id }"))
+
     def test_does_not_count_if_it_is_always_a_mock(self):
         mocked = block('dependency "net"', 'config_path = "../net"', "skip_outputs = true", 'mock_outputs = { id = "x" }')
         self.assertEqual("", self.users_with(mocked + "inputs = { id = dependency.net.outputs.id }"))
