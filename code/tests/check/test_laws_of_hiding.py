@@ -317,7 +317,7 @@ class WhatAJobWritesIntoATrackedFile(InJob):
 
     def assert_hidden(self, files):
         self.change({"app/main.tf": ROOT_MODULE + bucket('bucket = "«old¦new»"'), "other/main.tf": ROOT_MODULE, **files})
-        self.files({name: text.replace("FILL", CANARY) for name, text in files.items()})
+        self.files({name: text.replace("FILL", CANARY) for name, text in files.items() if "FILL" in text})
         for form in ("review -all", "review -json", "order -all", "graph -format=html"):
             self.assertNotIn(CANARY, self.told(form), form)
 
@@ -327,6 +327,14 @@ class WhatAJobWritesIntoATrackedFile(InJob):
 
     def test_is_not_the_path_of_a_dependency(self):
         self.assert_hidden({"app/terragrunt.hcl": block('dependency "d"', 'config_path = "../FILL"')})
+
+    def test_is_not_a_value_of_a_proposed_environment(self):
+        read = bucket('bucket = file("config/${var.v}.txt")', name="b")
+        self.assert_hidden({"app/v.tf": VARIABLE, "app/b.tf": read, "app/config/prod.txt": "«b¦c»"})
+
+    def test_is_not_the_default_beside_a_value_that_decides_a_loss(self):
+        table = bucket('bucket = var.v == "prod" ? "«x¦y»" : "z"', name="b")
+        self.assert_hidden({"app/v.tf": VARIABLE, "app/b.tf": table})
 
     def test_is_not_the_source_of_a_module(self):
         self.assert_hidden({"app/m.tf": block('module "m"', 'source = "./FILL"')})
