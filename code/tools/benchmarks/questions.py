@@ -77,9 +77,20 @@ def write_log(directory: Path, size: int) -> None:
 QUESTIONS = (  # command, resources, the seconds that it may take beyond start-up
     ("validate", 500, 0.3), ("order", 500, 0.3), ("graph", 500, 0.3), ("review", 500, 0.5),
     ("review", 2500, 2.0), ("order -plan=plan.json", 2000, 1.5),
-    ("why -plan=plan.json", 2000, 1.0), ("timings apply.log", 10_000, 2.0),
+    ("why -plan=plan.json", 2000, 1.0),
     ("order -plan=plan.txt", 2000, 2.0), ("why -plan=plan.txt", 2000, 2.0), ("review -plan=plan.txt", 2000, 2.0),
     ("validate", 2000, 6.0), ("order", 2000, 6.0), ("validate", 20_000, 6.0), ("order", 20_000, 6.0))
+LOGGED_STEPS, TIMINGS_PER_VALIDATE = 10_000, 2.0  # its seconds vary too much between runs for a limit of their own
+
+
+def timings_per_validate(directory: Path, size: int, runs: int, start: float) -> float:
+    """Return how many times as long ``timings`` takes as ``validate`` of the same stack. The two take turns."""
+    for write in (write_services, write_log):
+        write(directory, size)
+    commands = [minigraph_command(directory, each) for each in ("timings apply.log", "validate")]
+    turns = [[fastest(command, directory, 1) for command in commands] for _ in range(runs)]
+    timings, validate = (min(each) - start for each in zip(*turns))
+    return timings / max(validate, 0.01)
 
 
 def bench_questions(options: argparse.Namespace) -> list[str]:
@@ -96,9 +107,13 @@ def bench_questions(options: argparse.Namespace) -> list[str]:
             rows.append((command, f"{size:,}", f"{took:.2f}", f"{limit:.1f}"))
             if took > limit:
                 missed.append(f"{command}, {size:,}: {took:.2f} s beyond start-up, the target is {limit:.1f}")
+        size = TINY_STACK if options.tiny else LOGGED_STEPS
+        ratio = timings_per_validate(directory, size, 2 * options.runs, start)
     print(f"\nquestions, processor seconds beyond start-up (fastest of {options.runs})")
     print_table(("command", "resources", "seconds", "target"), rows)
-    return missed
+    told = f"timings of {size:,} steps takes {ratio:.1f} times as long as validate, the target is {TIMINGS_PER_VALIDATE:.1f}"
+    print(told)
+    return missed + [told] * (ratio > TIMINGS_PER_VALIDATE)
 
 
 def write_joined(directory: Path, size: int) -> None:
