@@ -56,6 +56,11 @@ class AWaitForAWorker(Waiting):
         self.assertEqual(({}, {"b": "a"}, True), self.causes(blocks("ab"), log))
         self.assertNotIn("too low", self.asked(blocks("ab"), log))
 
+    def test_keeps_its_estimate_if_several_were_busy_and_no_block_is_gone(self):
+        log = log_of("-a 0 4, -b 0 4, -c 4 8, +a 4 5")
+        self.assertEqual(({"c": 4}, {}, True), self.causes(blocks("abc"), log))
+        self.assertIn("That is not sure", self.asked(blocks("abc"), log))
+
     def test_is_not_sure_in_a_destroy_whose_workers_the_log_does_not_tell(self):
         log = log_of("-a 0 4, -b 4 8")
         self.assertEqual(({"b": 4}, {}, True), self.causes(blocks("ab"), log))
