@@ -309,6 +309,13 @@ class HidingGrowsWithTheInput(InJob):
             self.done("diff", "-replace=aws_s3_bucket.a")
         self.assertLess(search.call_count, 5)
 
+    def test_for_the_forecasts_of_a_page(self):
+        self.commit({"main.tf": "".join(bucket('bucket = file("f")', name=f"b{number}") for number in range(20)), "f": "a"})
+        self.files({"f": CANARY})
+        with mock.patch.object(main.ValueFlow, "with_text", autospec=True, side_effect=main.ValueFlow.with_text) as search:
+            self.assertNotIn(PIECE, self.done("graph", "-format=html"))
+        self.assertLess(search.call_count, 20)
+
     def test_for_many_edited_stacks(self):
         self.assert_linear({}, {"s#/main.tf": ROOT_MODULE + block("locals", 'v = "OLD#"') + bucket("bucket = local.v")})
 

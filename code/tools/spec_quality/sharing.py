@@ -71,6 +71,7 @@ def switched_off() -> Iterator[None]:
                 (main.Snapshot, "load_once", main.Snapshot.load),
                 (main, "FINDING_RULES", {name: rule._replace(slow_looks=()) for name, rule in main.FINDING_RULES.items()}),
                 (main, "blocks_with_private_lines", main.blocks_with_private_lines.__wrapped__),
+                (main, "private_behind", main.private_behind.__wrapped__),
                 (main, "nodes_beside_file_calls", main.nodes_beside_file_calls.__wrapped__),
                 (main, "trials_of", lambda _: {}),
                 (main, "values_without_objects", lambda _: set()),
