@@ -484,6 +484,9 @@ class Yaml(Values):
     def test_what_may_follow_a_marker_an_anchor_or_a_key(self):
         self.check(r"""
             yamldecode("--- 1")  ->  1
+            yamldecode("2026-01-31T24:00:00Z")  ->  "2026-01-31T24:00:00Z"
+            yamldecode("2026-01-31 24:00:00")  ->  "2026-01-31 24:00:00"
+            yamldecode("2026-01-31 23:24:24")  ->  "2026-01-31T23:24:24Z"
             yamldecode("--- a: 1")  ->  error
             yamldecode("a: &x b: 1")  ->  open
             yamldecode("-\n- 1")  ->  [null,1]
@@ -555,6 +558,10 @@ class Times(Values):
             timeadd("2026-03-01T00:00:00+01:00", "-1h30m")  ->  "2026-02-28T22:30:00+01:00"
             timeadd("2026-03-01T00:00:00.5Z", "500ms")  ->  "2026-03-01T00:00:01Z"
             timeadd("2026-03-01T00:00:00Z", "1d")  ->  error
+            timeadd("2026-01-31T24:00:00Z", "0s")  ->  error
+            timecmp("2026-01-31T24:00:00Z", "2026-02-01T00:00:00Z")  ->  error
+            formatdate("DD", "2026-01-31T24:00:00+01:00")  ->  error
+            timeadd("2026-01-24T23:24:24.123456789Z", "0s")  ->  "2026-01-24T23:24:24Z"
             timecmp("2026-03-01T01:00:00+01:00", "2026-03-01T00:00:00Z")  ->  0
             timecmp("2026-03-01T00:00:00+01:00", "2026-03-01T00:00:00Z")  ->  -1""")
 
