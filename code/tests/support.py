@@ -208,6 +208,11 @@ class InStack(unittest.TestCase):
         """Return the files of the directory, the configuration left out."""
         return [name for name in files_left_in(self.directory) if name != "main.tf.json"]
 
+    def losing_states(self) -> list[str]:
+        """Return the states that minigraph has kept aside."""
+        kept = Path(self.path("")).glob(".terraform.tfstate.overwritten/*.backup")
+        return sorted(f"{each.parent.name}/{each.name}" for each in kept)
+
     def run_main(self, *words: str) -> Ran:
         """Run a command in the directory."""
         return run(self.directory, *words, stream=self.stream)

@@ -13,6 +13,7 @@ FILE = block("local_file.f", 'filename = "f.txt"', 'content = "whole"')
 OTHER = block("local_file.g", 'filename = "g.txt"', 'content = "other"')
 NOT_SAVED = """The state file is unchanged. Run "minigraph refresh" to update the state file before you use OpenTofu or
 Terraform, which do not read the journal."""
+SWITCH_BACK = "If you have switched branches since, switch back first."
 
 
 class AfterAKill(Specs):
@@ -34,4 +35,5 @@ class AfterAKill(Specs):
     def recovered(self):
         ran = self.run_main("plan")
         self.assertEqual(0, ran.status, ran.err)
-        return " ".join([unwrapped(ran.err).replace(unwrapped(NOT_SAVED), ""), *self.planned()])
+        told = unwrapped(ran.err).replace(unwrapped(NOT_SAVED), "").replace(SWITCH_BACK, "")
+        return " ".join([told, *self.planned()])

@@ -3,7 +3,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 
 from engine import thing
 from features import needs_modes
@@ -27,9 +26,6 @@ class WithAKilledApply(AfterAKill):
 
     def names_in(self, path):
         return sorted(each["name"] for each in self.state(path)["resources"])
-
-    def timed_backups(self):
-        return [name for name in self.names() if re.search(r"\.\d+\.backup$", name)]
 
 
 class ABackupHasTheStateFromJustBeforeTheChangeOfItsCommand(WithAKilledApply):
@@ -65,34 +61,34 @@ class ADamagedStateThatTheJournalOverrides(WithAKilledApply):
 
     def test_is_kept_in_a_timed_backup_that_is_named(self):
         told = unwrapped(self.run_main("refresh").err)
-        [copy] = self.timed_backups()
+        [copy] = self.losing_states()
         self.assertEqual((MERGE, "good"), (self.text(copy), self.text(BACKUP)))
         self.assertRegex(told, f"The damaged state file is kept as .*{copy}\\.")
 
     def test_does_not_replace_a_named_backup(self):
         self.done("refresh", f"-backup={self.path(BACKUP)}")
-        self.assertEqual(([MERGE], "good"), ([*map(self.text, self.timed_backups())], self.text(BACKUP)))
+        self.assertEqual(([MERGE], "good"), ([*map(self.text, self.losing_states())], self.text(BACKUP)))
 
     def test_is_kept_by_a_migration_too(self):
         self.files({"backend.tf": BACKEND})
         self.done("init", "-migrate-state")
-        self.assertEqual(([MERGE], ["a", "f"]), ([*map(self.text, self.timed_backups())], self.names_in(BACKUP)))
+        self.assertEqual(([MERGE], ["a", "f"]), ([*map(self.text, self.losing_states())], self.names_in(BACKUP)))
 
     @needs_modes
     def test_gives_its_mode_to_the_copy(self):
         os.chmod(self.path(STATE), 0o640)
         self.done("refresh")
-        self.assertEqual([0o640], [os.stat(self.path(name)).st_mode & 0o777 for name in self.timed_backups()])
+        self.assertEqual([0o640], [os.stat(self.path(name)).st_mode & 0o777 for name in self.losing_states()])
 
     def test_gets_no_copy_if_backups_are_off_or_nothing_is_saved(self):
         self.done("plan")
         self.done("refresh", "-backup=-")
-        self.assertEqual([], self.timed_backups())
+        self.assertEqual([], self.losing_states())
 
     def test_gets_no_copy_if_it_is_empty(self):
         self.files({STATE: "\n"})
         self.done("refresh")
-        self.assertEqual(([], "good"), (self.timed_backups(), self.text(BACKUP)))
+        self.assertEqual(([], "good"), (self.losing_states(), self.text(BACKUP)))
 
 
 class AnOlderStateThatTheJournalOverrides(WithAKilledApply):
@@ -101,7 +97,8 @@ class AnOlderStateThatTheJournalOverrides(WithAKilledApply):
         older = json.dumps({**self.state(), "serial": 0})
         self.files({STATE: older})
         self.assertIn("The older state file is kept as", unwrapped(self.run_main("destroy").err))
-        self.assertEqual([older], [*map(self.text, self.timed_backups())])
+        self.assertEqual([older], [*map(self.text, self.losing_states())])
+        self.assertEqual("*\n", self.text(f"{os.path.dirname(self.losing_states()[0])}/.gitignore"))
 
 
 class AnEditorThatSavesTheState(WithAKilledApply):

@@ -156,7 +156,7 @@ class AWriteThatFails(Engine):
     def test_in_a_recovery_says_that_the_journal_still_has_the_objects(self):
         with failing_last_write():
             self.refused("apply", "-var=n=5")
-            for words in (("apply",), ("state", "rm", "terraform_data.a[0]")):
+            for words in (("apply", "-var=n=5"), ("state", "rm", "terraform_data.a[0]")):
                 self.assertRegex(unwrapped(self.refused(*words)), "(?s)nput/output error.*tfstate.journal has.*minigraph refresh")
         self.assertIn("0 added", self.done("apply", "-var=n=5"))
 
@@ -192,7 +192,7 @@ sys.setprofile(send)
             self.assertEqual(2, self.count(), number)
             with failing_last_write():
                 self.refused("apply", "-var=n=4")
-            self.assertNotIn("nothing was changed", self.interrupted(number, "apply"))
+            self.assertNotIn("nothing was changed", self.interrupted(number, "apply", "-var=n=4"))
             self.assertEqual(4, self.count(), number)
 
 

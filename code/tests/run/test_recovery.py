@@ -295,3 +295,69 @@ class AnErrorAfterTheLastStepLosesNothing(Engine):
             self.stops("Failed to save the state")
         self.assertEqual(" " + old.replace('"serial": 2', '"serial": 3'), self.text())
         self.assertIn("No changes.", self.done("plan"))
+
+
+class AJournalThatOverridesTheStateOfAnotherBranch(AfterAKill):
+    """Both branches have a. Only the other one has applied f, and was killed as it wrote g."""
+
+    def setUp(self):
+        super().setUp()
+        self.root(thing("a"))
+        self.done("apply")
+        self.of_main = self.text()
+        self.root(thing("a") + FILE)
+        self.done("apply")
+        self.killed(thing("a") + FILE + OTHER)
+        self.files({"terraform.tfstate": self.of_main})
+        self.root(thing("a"))
+
+    def assert_stops(self, *words):
+        before = self.text(ENTRIES), self.names()
+        self.assertIn("The journal may belong to another branch", self.refused(*words))
+        self.assertEqual(before, (self.text(ENTRIES), self.names()))
+        self.assertEqual(("whole", "other"), (self.text("f.txt"), self.text("g.txt")))
+
+    def test_stops_an_apply_that_would_destroy_its_objects(self):
+        self.assert_stops("apply")
+        self.assertEqual(self.of_main, self.text())
+
+    def test_stops_one_that_would_replace_them(self):
+        self.root(thing("a") + FILE.replace("whole", "mine") + OTHER)
+        self.assert_stops("apply")
+
+    def test_stops_a_saved_plan(self):
+        self.assertIn("switch back first", unwrapped(self.run_main("plan", "-out=saved").err))
+        self.assert_stops("apply", "saved")
+
+    def test_stops_a_target_after_which_the_next_apply_would_destroy_them(self):
+        self.assert_stops("apply", "-target=terraform_data.a")
+
+    def test_stops_a_destroy_of_what_this_branch_does_not_declare(self):
+        self.assert_stops("destroy")
+
+    def test_stops_where_this_branch_has_no_state(self):
+        os.remove(self.path("terraform.tfstate"))
+        self.assert_stops("apply")
+
+    def test_is_not_saved_by_a_plan_that_fails(self):
+        self.root(thing("a", 'input = tonumber(var.v)') + block('variable "v"', 'default = "x"'))
+        self.refused("apply")
+        self.assertEqual(self.of_main, self.text())
+
+    def test_is_kept_by_a_refresh_on_its_branch(self):
+        self.root(thing("a") + FILE + OTHER)
+        self.done("refresh")
+        self.assertIn("No changes", self.done("apply"))
+
+    def test_is_set_aside_by_renaming_it(self):
+        os.rename(self.path(JOURNAL), self.path("aside"))
+        self.assertIn("No changes", self.done("apply"))
+        self.assertEqual("whole", self.text("f.txt"))
+
+    def test_lets_its_own_branch_apply_and_destroy_what_the_state_file_has(self):
+        self.root(FILE + OTHER)
+        self.assertIn("0 added, 0 changed, 1 destroyed", self.done("apply"))
+
+    def test_lets_its_own_branch_destroy_all(self):
+        self.root(thing("a") + FILE + OTHER)
+        self.assertIn("3 destroyed", self.done("destroy"))

@@ -51,9 +51,6 @@ class DuringAnApply(Engine):
         answers = iter([False] * times)
         self.patches.enter_context(mock.patch("main.take_lock", lambda *_, **__: next(answers, True)))
 
-    def directory_backups(self):
-        return [name for name in self.names() if name.endswith(".backup") and name != f"{STATE}.backup"]
-
     def assert_saved(self, ran):
         self.assertEqual((0, ""), (ran.status, ran.err))
         self.assertEqual(("local_file.f a b", "}\n", False), (self.held(), self.text()[-2:], JOURNAL in self.names()))
@@ -61,7 +58,7 @@ class DuringAnApply(Engine):
     def assert_named_and_not_promised(self, ran):
         told = unwrapped(ran.err)
         self.assertEqual(1, ran.status)
-        [kept] = self.directory_backups()
+        [kept] = self.losing_states()
         self.assertEqual((True, "local_file.f a b"), (kept in told, self.held(f"-state={kept}")))
         self.assertIn("local_file.f: that run wrote f.txt, which stays and is not managed", told)
         self.assertEqual([], [words for words in (PROMISE, "goes on from there") if words in told])
@@ -135,7 +132,7 @@ class AnyOtherFileIsLeftAlone(DuringAnApply):
     def test_but_an_older_state_is_kept_aside_even_if_the_journal_was_stashed_with_it(self):
         ran = self.apply(with_serial(-1), also=lambda: shutil.rmtree(self.path(JOURNAL)))
         self.assertEqual((0, "local_file.f a b"), (ran.status, self.held()))
-        self.assertEqual([with_serial(-1)(self.committed)], [*map(self.text, self.directory_backups())])
+        self.assertEqual([with_serial(-1)(self.committed)], [*map(self.text, self.losing_states())])
 
     def test_no_step_starts_if_it_comes_during_the_plan_and_it_is_not_taken_for_our_empty_file(self):
         os.remove(self.path(STATE))
