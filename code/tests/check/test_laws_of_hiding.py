@@ -6,7 +6,7 @@ import sys
 from unittest import mock
 
 from native import ROOT_MODULE, Committed, block
-from support import main
+from support import main, run, temporary_directory, unwrapped, write
 
 FORMS = ("review -all", "review -json", "review -format=markdown", "review -format=sarif",
          "diff -all", "diff -json", "why", "why -json", "order", "order -json", "graph",
@@ -161,6 +161,146 @@ class AValueThatIsInNoCommit(InJob):
                 self.doCleanups()
                 self.setUp()
                 self.assertEqual({}, self.leaks(way, use, FORMS[turn % 2:8:2] + FORMS[12:13]))
+
+
+def replaced(*lines):
+    return block("terraform_data.a", *lines)
+
+
+class AValueThatOnlyTheJobOfAPlanHas(InJob):
+    """The base was applied with one canary, and the change is planned with another."""
+
+    READING = block('data "local_file" "v"', 'filename = "local.txt"')
+    WAYS = {
+        "shell": ("var.v", {"v.tf": VARIABLE}, {"$TF_VAR_v": "FILL"}),
+        "option": ("var.v", {"v.tf": VARIABLE}, {"-var": "v=FILL"}),
+        "outside file": ("var.v", {"v.tf": VARIABLE}, {"-var-file": 'v = "FILL"\n'}),
+        "data source": ("data.local_file.v.content", {"v.tf": READING}, {"local.txt": "FILL"}),
+        **{name: WAYS[name] for name in ("ignored tfvars", "ignored local", "ignored data", "filled-in local")}}
+    USES = (replaced('triggers_replace = "${local.stage}${upper(@)}"')
+            + block("terraform_data.b", "triggers_replace = [@, local.stage]")
+            + block("terraform_data.c", "for_each = toset([@, upper(@)])", "triggers_replace = local.stage")
+            + block("terraform_data.d", "triggers_replace = { (upper(@)) = local.stage }")
+            + block("terraform_data.e", "triggers_replace = terraform_data.f.output")
+            + block("terraform_data.f", "input = upper(@)")
+            + block('module "m"', 'source = "./m"', "for_each = toset([title(@)])"))
+    FORMS = ("review -all", "review -json", "review -format=markdown", "review -format=sarif", "why -all", "why -json",
+             "order -all", "order -json", "graph", "graph -format=html", "graph -format=svg", "graph -format=mermaid")
+
+    def give(self, of_job, value):
+        """Do what the job does, and return its options."""
+        options = []
+        for name, text in of_job.items():
+            text = text.replace("FILL", value)
+            if name == "-var-file":
+                write(self.outside, "job.tfvars", text)
+                text = f"{self.outside}/job.tfvars"
+            if name[0] == "$":
+                os.environ[name[1:]] = text
+            elif name[0] == "-":
+                options.append(f"{name}={text}")
+            else:
+                self.files({name: text})
+        return options
+
+    def planned(self, expression, committed, of_job):
+        self.outside = self.enterContext(temporary_directory())
+        files = {".gitignore": "local*\n*terraform.tfstate*\n", "m/main.tf": replaced(), **committed,
+                 "main.tf": self.USES.replace("@", expression), "stage.tf": block("locals", 'stage = "old"')}
+        self.commit(files)
+        self.done("apply", *self.give(of_job, f"old{CANARY}"))
+        self.commit({**files, "stage.tf": block("locals", 'stage = "new"')})
+        options = self.give(of_job, f"new{CANARY}")
+        self.done("plan", "-out=local.tfplan", *options)
+        return options
+
+    def outputs(self, options):
+        for form in self.FORMS:
+            bases = [[], ["-since=HEAD~"], ["-since=HEAD~", "-committed"]]
+            for base in bases if form.startswith("review") else bases[:2]:
+                own = options if base and form.startswith("review") else []
+                ran = self.run_main(*form.split(), "-plan=local.tfplan", *base, *own)
+                self.assertNotEqual("", ran.out, (form, base, ran.err))
+                yield " ".join([form, *base]), ran.out + ran.err
+
+    def test_is_in_no_output_whichever_way_it_comes_and_goes(self):
+        for way, parts in self.WAYS.items():
+            with self.subTest(way=way):
+                self.doCleanups()
+                self.setUp()
+                found = {form: re.search(f"(?is).{{0,90}}{PIECE}.{{0,20}}", told)
+                         for form, told in self.outputs(self.planned(*parts))}
+                self.assertFalse([(form, each[0]) for form, each in found.items() if each])
+
+    def test_is_shown_once_a_commit_has_it(self):
+        self.planned("local.v", {"v.tf": LOCAL}, {})
+        for form, told in self.outputs([]):
+            self.assertNotIn("hidden value", told, form)
+        told = self.run_main("review", "-all", "-plan=local.tfplan", "-since=HEAD~").out
+        self.assertRegex(told, r'c\["FILL"\]: local.stage: "old" is now "new"')
+
+
+class WhereGitCannotTell(InJob):
+
+    def setUp(self):
+        super().setUp()
+        self.stack_files = {"main.tf": VARIABLE + bucket("for_each = toset([upper(var.v)])", 'bucket = "«a¦b»"')}
+
+    def told_of(self, directory="."):
+        self.files({f"{directory}/local.auto.tfvars": f'v = "{CANARY}"\n'})
+        forms = [f"{form} -replace=aws_s3_bucket.a" for form in FORMS if not form.startswith("why")]
+        found = [run(self.path(directory), *form.split()) for form in (*forms, "graph -format=html")]
+        self.assertEqual([], [each for each in found if PIECE in (each.out + each.err).lower()])
+        self.assertEqual([], [each for each in found if "aws_s3_bucket" not in each.out])
+        return found
+
+    def assert_said_once(self, found, reason):
+        for each in found:
+            self.assertEqual((1, True), (each.err.count("Values are hidden"), reason in each.err))
+
+    def test_a_checkout_of_another_owner_hides_and_says_why(self):
+        self.change(self.stack_files)
+        os.environ["GIT_TEST_ASSUME_DIFFERENT_OWNER"] = "1"
+        self.assert_said_once(self.told_of(), "safe.directory")
+
+    def test_a_job_without_git_hides_and_says_why(self):
+        self.change(self.stack_files)
+        with mock.patch("subprocess.Popen", side_effect=FileNotFoundError(2, "No such file or directory")):
+            self.assert_said_once(self.told_of(), "Cannot run git")
+
+    def test_a_submodule_has_only_the_files_that_it_tracks(self):
+        self.files({"infra/main.tf": self.stack_files["main.tf"].replace("«a¦b»", "a"), "infra/.gitignore": "local*\n"})
+        for words in ("init -q", "add -A", "commit -qm stack"):
+            self.git(f"-C infra {words}")
+        self.commit({"README.md": "The stack is a submodule."})
+        self.assertIn('aws_s3_bucket.a["FILL"]', self.run_main("diff", "-replace=aws_s3_bucket.a", "-all").out)
+        self.told_of("infra")
+
+
+class AFileInNoCommitThatDecides(InJob):
+    VPC = block("aws_vpc.a", "cidr_block = VALUE", 'instance_tenancy = "«default¦dedicated»"')
+    NOTE = "which is in no commit, so another clone may get another result"
+
+    def assert_named(self, is_named, value, name, text):
+        self.change({"main.tf": ROOT_MODULE + VARIABLE + self.VPC.replace("VALUE", value)})
+        self.files({name: text})
+        for form in ("review", "diff", "review -format=markdown"):
+            self.assertEqual(is_named, f"{name}, {self.NOTE}" in unwrapped(self.told(form)).replace("`", ""), form)
+
+    def test_is_named_if_it_sets_a_variable(self):
+        self.assert_named(True, "var.v", "local.auto.tfvars", 'v = "a"\n')
+
+    def test_is_named_if_it_has_code(self):
+        self.assert_named(True, "local.v", "local.tf", LOCAL)
+
+    def test_is_named_if_it_overrides_code(self):
+        self.assert_named(True, "var.v", "local_override.tf", VARIABLE)
+
+    def test_is_named_if_a_function_reads_it(self):
+        self.assert_named(True, 'file("local.txt")', "local.txt", "a")
+
+    def test_is_not_named_if_no_edit_meets_its_values(self):
+        self.assert_named(False, '"10.0.0.0/16"', "local.auto.tfvars", 'v = "a"\n')
 
 
 class AHiddenKey(InJob):
