@@ -168,7 +168,7 @@ class Help(InStack):
         for name, command in COMMANDS.items():
             text = main.help_text(name)
             self.assertIn(str(command.run.__doc__).splitlines()[0], text)
-            options = {*command.options.split(), "no-color"} - {*main.UNLISTED_OPTIONS.get(name, ())}
+            options = {*command.options.split(), "no-color"} - {*command.unlisted}
             self.assertEqual([option for option in options if f"\n  -{option}" not in text], [])
             self.assertIn(f"{name} [options] {command.arguments}".strip(), text)
 
@@ -202,7 +202,7 @@ class Help(InStack):
         for name in COMMANDS:
             offered = main.offered_options(name)
             self.assertEqual([], [option for option, each in offered.items() if not each.about], name)
-            self.assertLessEqual(main.OPTIONS_IN_OTHER_WORDS.get(name, {}).keys(), offered.keys(), name)
+            self.assertLessEqual(COMMANDS[name].own.keys(), offered.keys(), name)
 
     def test_a_command_that_takes_a_revision_or_a_plan_leads_to_their_forms(self) -> None:
         for name in COMMANDS:

@@ -264,7 +264,7 @@ class TheTableOfTypes(unittest.TestCase):
         source = (CODE / "main.py").read_text(encoding="utf-8")
         legend = source[source.index("# --- facts about types"):source.index("TypeRow = ")]
         self.assertEqual(set(re.findall(r"(?m)^#   (\w+)", legend)),
-                         {*re.findall(r"\| (\S+)", main.TYPE_TABLE), *main.TEAM_FIELDS})
+                         {*re.findall(r"\| (\S+)", "".join(main.TYPE_TABLES)), *main.TEAM_FIELDS})
 
     def test_each_row_is_found_and_no_other_name(self):
         lines = main.TYPE_TABLE.strip().split("\n")

@@ -21,7 +21,7 @@ class WithRows(Following):
     def setUp(self):
         super().setUp()
         lines = sorted({*main.TYPE_TABLE.strip().splitlines(), *self.rows}, key=lambda line: line.partition(" ")[0])
-        patch = mock.patch.object(main, "TYPE_TABLE", "\n".join(["", *lines, ""]))
+        patch = mock.patch.object(main, "TYPE_TABLES", [main.TYPE_TABLES[0], "\n".join(["", *lines, ""])])
         patch.start()
         self.addCleanup(patch.stop)
 

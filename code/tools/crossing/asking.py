@@ -53,7 +53,7 @@ def ask(*words: str) -> Answer:
     found = []
     review_changes = main.review_changes
 
-    def observed(context: main.Setting) -> main.ReviewAnswer:
+    def observed(context: main.Asking) -> main.ReviewAnswer:
         found.append(review_changes(context))
         return found[-1]
 

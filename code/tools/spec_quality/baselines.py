@@ -181,7 +181,7 @@ def run_check(options: list[str]) -> tuple[Facts, str]:
     facts: Facts = {}
     review_changes = main.review_changes
 
-    def observed(context: main.Setting) -> main.ReviewAnswer:
+    def observed(context: main.Asking) -> main.ReviewAnswer:
         answer = review_changes(context)
         facts.update(facts_of(answer.document(False)), environment=[*environment_lines(answer)],
                      edit=[*dict.fromkeys(edit_lines(answer))])

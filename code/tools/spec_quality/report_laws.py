@@ -41,7 +41,7 @@ def review(options: list[str]) -> tuple[main.ReviewAnswer, dict[bool, list[main.
     found = []
     review_changes = main.review_changes
 
-    def observed(context: main.Setting) -> main.ReviewAnswer:
+    def observed(context: main.Asking) -> main.ReviewAnswer:
         answer = review_changes(context)
         found.append((answer, {whole: main.report_causes(answer, whole) for whole in (True, False)}))
         return answer
