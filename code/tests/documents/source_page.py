@@ -17,10 +17,9 @@ def source() -> str:
     return (CODE / "main.py").read_text(encoding="utf-8")
 
 
-def reading_path() -> list[str]:
-    """Return the names that the header of main.py lists for its stages."""
-    stages = re.findall(r"(?m)^  \d\. .*: (.*(?:\n {5}\S.*)*)", source().partition("from __future__")[0])
-    return re.findall(r"[\w.]+", " ".join(stages))
+def lesson() -> list[str]:
+    """Return the functions of the part LESSON, in the order of the file."""
+    return re.findall(r"(?m)^def (\w+)", source().partition("# === LESSON")[2].partition("# === READ")[0])
 
 
 def definition(name: str) -> str:

@@ -6,7 +6,7 @@ import subprocess
 import sys
 import unittest
 
-from documents.source_page import COPY, PAGE, copied_anew, reading_path
+from documents.source_page import COPY, PAGE, copied_anew, lesson
 from support import CODE
 
 TUTORIAL = CODE / "tests" / "tutorial"
@@ -29,8 +29,9 @@ class ThePage(unittest.TestCase):
         fenced = re.findall(r"(?ms)^```\w.*?\n(.*?)^```$", PAGE.read_text(encoding="utf-8"))
         self.assertLess("".join(fenced).count("\n"), 750)
 
-    def test_has_the_order_of_the_docstring_of_the_program(self):
-        self.assertEqual(reading_path(), sum(self.stages().values(), []))
+    def test_has_the_functions_of_the_lesson_in_the_order_of_the_program(self):
+        shown = [name for names in self.stages().values() for name in names if name in lesson()]
+        self.assertEqual([name for name in lesson() if name != "load_config"], shown)
 
     def test_has_the_order_of_the_heads_of_the_specs(self):
         heads = {path.name: re.findall(r"([\w.]+)\(\)", path.read_text(encoding="utf-8").split('"""')[1])

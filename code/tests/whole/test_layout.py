@@ -6,18 +6,21 @@ import gc
 import io
 import re
 import runpy
+import shutil
+import subprocess
 import sys
 import unittest
 from typing import Iterator
 from unittest import mock
 
-from documents.source_page import reading_path
-from support import CODE, FIXTURES
+from documents.source_page import COPY, PAGE
+from support import CODE, FIXTURES, InStack, run
 
 from bytecode import compiled, main_code
 
 SOURCE = (CODE / "main.py").read_text(encoding="utf-8")
 TREE = ast.parse(SOURCE)
+ENGINE = SOURCE.partition("\n# ### THE QUESTIONS")[0]
 RULES = {"=": "part", "-": "section"}
 
 
@@ -80,7 +83,7 @@ class Contents(unittest.TestCase):
     def test_the_header_names_every_part_in_order_and_fits_on_a_screen(self) -> None:
         header = ast.get_docstring(TREE) or ""
         self.assertEqual([name for kind, name, _ in BANNERS if kind == "part"],
-                         re.findall(r"(?m)^  [ *] ([A-Z]+) ", header))
+                         re.findall(r"(?m)^    ([A-Z]+) ", header))
         self.assertLess(header.count("\n"), 50)
 
     def test_an_example_stands_under_every_section_banner(self) -> None:
@@ -99,22 +102,22 @@ class Contents(unittest.TestCase):
 
 class OneDirection(unittest.TestCase):
 
-    def test_a_section_uses_only_names_from_itself_and_above_except_for_the_table_at_the_end(self) -> None:
+    def test_a_section_uses_only_names_from_itself_and_above_except_in_the_lesson(self) -> None:
         order = [""] + [name for _, name in STARTS]
         where, wrong = defined(), []
         for node in TREE.body:
             here = order.index(section_at(node.lineno))
             wrong += [f"line {node.lineno} ({order[here]}) uses {name} of {where[name]}" for name in sorted(names_used(node))
-                      if name in where and order.index(where[name]) > here]
-        self.assertEqual(["uses TYPE_TABLE of the table of types"], [each.partition(") ")[2] for each in wrong], wrong)
+                      if name in where and order.index(where[name]) > here and part_at(node.lineno) != "LESSON"]
+        self.assertEqual([], wrong)
 
-    def test_not_even_an_annotation_names_a_later_part(self) -> None:
+    def test_not_even_an_annotation_names_a_later_part_and_the_lesson_none_behind_run(self) -> None:
         order = ["", *(name for kind, name, _ in BANNERS if kind == "part")]
         parts = {name: order.index(part_at(at)) for at, name in STARTS}
         home = {name: parts.get(section, 0) for name, section in defined().items()}
-        upward = [name for node in TREE.body for here in [order.index(part_at(node.lineno))]
+        upward = [name for node in TREE.body for here in [order.index(part_at(node.lineno).replace("LESSON", "RUN"))]
                   for name in names_used(node, ()) if home.get(name, 0) > here]
-        self.assertEqual(["TYPE_TABLE"], upward)
+        self.assertEqual([], upward)
 
     def test_every_name_is_defined_once(self) -> None:
         found = [node.name for node in TREE.body if isinstance(node, (ast.FunctionDef, ast.ClassDef))]
@@ -122,8 +125,8 @@ class OneDirection(unittest.TestCase):
                   for target in node.targets if isinstance(target, ast.Name)]
         self.assertEqual([], sorted({name for name in found if found.count(name) > 1}))
 
-    def test_main_comes_last_with_the_command_that_calls_it(self) -> None:
-        functions = [node.name for node in TREE.body if isinstance(node, ast.FunctionDef)]
+    def test_the_engine_ends_with_main_and_the_command_that_calls_it(self) -> None:
+        functions = re.findall(r"(?m)^def (\w+)", ENGINE)
         self.assertEqual(["main", "command"], functions[-2:])
 
 
@@ -135,7 +138,7 @@ def part_at(line: int) -> str:
 class TheFirstPart(unittest.TestCase):
 
     def test_it_is_a_graph_engine_that_runs_alone_within_800_lines(self) -> None:
-        text = SOURCE.partition("# === READ ===")[0]
+        text = SOURCE.partition("# === LESSON ===")[0]
         self.assertLess(text.count("\n"), 800)
         part: dict = {"__name__": "first_part"}
         try:
@@ -151,14 +154,47 @@ class TheFirstPart(unittest.TestCase):
             part["waves"]({**deps, "c": {"a"}})
 
 
-class TheReadingPath(unittest.TestCase):
+class TheLesson(unittest.TestCase):
 
-    def test_each_of_its_names_is_defined_in_a_part_of_the_engine(self) -> None:
-        listed = {name.partition(".")[0] for name in reading_path()}
-        parts = {node.name: part_at(node.lineno) for node in TREE.body if getattr(node, "name", "") in listed}
+    def test_all_that_its_page_shows_stands_in_the_first_two_parts_within_2000_lines(self) -> None:
+        listed = {name.partition(".")[0] for name, _ in COPY.findall(PAGE.read_text(encoding="utf-8"))}
+        found = {node.name: node for node in TREE.body if getattr(node, "name", "") in listed}
         self.assertIn("plan_nodes", listed)
-        self.assertEqual(listed, parts.keys())
-        self.assertEqual({"GRAPH", "READ", "VALUE", "ORDER", "PLAN", "RUN"}, {*parts.values()})
+        self.assertEqual(listed, found.keys())
+        self.assertEqual({"GRAPH", "LESSON"}, {part_at(node.lineno) for node in found.values()})
+        self.assertLess(max(node.end_lineno for node in found.values()), 2000)
+
+
+class TheEngineAlone(InStack):
+    """The cut file is a proof of the boundary, and no product."""
+
+    CALLS = ("validate", "order", "graph", "plan -out=saved", "order -plan=saved", "graph -plan=saved -json",
+             "apply saved", "order -destroy", "state list", "destroy")
+
+    def test_it_uses_no_name_of_the_questions(self) -> None:
+        end = ENGINE.count("\n")
+        own = {name for name, section in defined().items() if section in {"", *(each for at, each in STARTS if at < end)}}
+        used = {name for node in TREE.body if node.lineno < end for name in names_used(node, ())}
+        self.assertEqual(set(), used & defined().keys() - own)
+
+    def test_only_the_last_part_adds_to_its_tables(self) -> None:
+        changes = [node for node in TREE.body if isinstance(node, ast.Expr) and node.lineno > ENGINE.count("\n")]
+        self.assertEqual({"JOIN"}, {part_at(node.lineno) for node in changes})
+
+    def test_it_runs_the_six_commands_as_the_whole_file_does(self) -> None:
+        def ending(words: str, status: int, out: str) -> tuple[int, str]:  # an apply has times and random names
+            return status, "".join(re.findall(".*complete!.*", out)) if words.startswith(("apply", "destroy")) else out
+
+        with open(self.path("engine.py"), "w", encoding="utf-8") as file:
+            file.write(ENGINE)
+        for name in ("cut", "whole"):
+            shutil.copytree(FIXTURES / "demo", self.path(name))
+        for words in self.CALLS:
+            cut = subprocess.run([sys.executable, "-c", "import engine; engine.command()", "-chdir=cut", *words.split()],
+                                 cwd=self.directory, capture_output=True, text=True)
+            whole = run(self.path("whole"), *words.split())
+            self.assertEqual(ending(words, whole.status, whole.out.replace(self.path("whole"), "cut")),
+                             ending(words, cut.returncode, cut.stdout), cut.stderr)
 
 
 class AsAScript(unittest.TestCase):
