@@ -7,9 +7,7 @@ import io
 import json
 import os
 import re
-import shutil
 import signal
-import subprocess
 import sys
 import tempfile
 import time
@@ -47,19 +45,6 @@ def shown_warning(message: Any, category: type[Warning], filename: str, lineno: 
     print(warnings.formatwarning(message, category, filename, lineno), end="", file=stream)
 
 
-class PopenThatSpawnsGit(subprocess.Popen):
-    """Meets the conditions under which subprocess starts git with posix_spawn, and not with a copy of this process."""
-
-    def __init__(self, args: Any, *rest: Any, **named: Any) -> None:
-        if isinstance(args, list) and args[0] == "git":
-            path = (named.get("env") or os.environ).get("PATH")
-            named = {"executable": shutil.which("git", path=path), "close_fds": False, **named}
-        super().__init__(args, *rest, **named)
-
-
-# From Python 3.10 on, subprocess avoids that copy itself. Before, it takes most of the time of the specs.
-if sys.version_info < (3, 10) and sys.platform == "linux":
-    subprocess.Popen = PopenThatSpawnsGit
 warnings.showwarning = shown_warning
 gc.set_threshold(100_000)  # the program runs without the collector; at its usual rate it slows the specs down
 

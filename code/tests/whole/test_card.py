@@ -76,7 +76,7 @@ class TheWalker(InStack):
 
     def test_it_is_a_thread_pool_executor_with_one_worker_for_each_of_parallelism(self):
         threads = []
-        with mock.patch("concurrent.futures.ThreadPoolExecutor", wraps=ThreadPoolExecutor) as pool:
+        with mock.patch("main.ThreadPoolExecutor", wraps=ThreadPoolExecutor) as pool:
             main.walk(deps("a>b, c"), lambda node: threads.append(threading.current_thread().name), 7)
         pool.assert_called_once_with(7)
         self.assertEqual(["ThreadPoolExecutor"] * 3, [name.partition("-")[0] for name in threads])

@@ -219,10 +219,7 @@ class OneFile(unittest.TestCase):
         nodes = [node for node in ast.walk(TREE) if isinstance(node, (ast.Import, ast.ImportFrom))]
         imported = {name.name for node in nodes if isinstance(node, ast.Import) for name in node.names}
         imported |= {node.module or "" for node in nodes if isinstance(node, ast.ImportFrom)}
-        known = getattr(sys, "stdlib_module_names", None)  # Python 3.10
-        if known is None:
-            self.skipTest("this Python does not list its standard library")
-        self.assertEqual([], sorted(name for name in imported if name.partition(".")[0] not in known))
+        self.assertEqual([], sorted(name for name in imported if name.partition(".")[0] not in sys.stdlib_module_names))
 
     def test_every_public_function_class_and_method_says_what_it_is(self) -> None:
         silent = [name for name, node in public(TREE.body)
