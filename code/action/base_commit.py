@@ -10,8 +10,6 @@ The older commits of submodules are never fetched.
 The fetch works even with `persist-credentials: false`. The step fails if the checkout lacks the
 change, as the default checkout of `pull_request_target` does.
 """
-from __future__ import annotations
-
 import base64
 import os
 import re

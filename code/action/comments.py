@@ -10,8 +10,6 @@ But if several jobs end within those seconds, a mark can put an old report in pl
 The last line of a comment names its commit. If the comment cannot be written, the step logs a
 warning, and still ends with the exit code of the check.
 """
-from __future__ import annotations
-
 import itertools
 import random
 import re

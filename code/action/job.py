@@ -1,6 +1,4 @@
 """Tell this use of the action from those in other jobs and legs, each of which has a comment."""
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,6 +1,4 @@
 """Read and write the comments of a pull request, through GitHub's REST API."""
-from __future__ import annotations
-
 import itertools
 import json
 import time

@@ -1,6 +1,4 @@
 """The step of action.yml: run the check once, and publish its report however it ends."""
-from __future__ import annotations
-
 import html
 import json
 import os

@@ -3,8 +3,6 @@
 Compiling it takes seconds. The code comes from __pycache__ where that is current. Otherwise it is
 compiled once, also where nothing can be cached: in a read-only clone, or with PYTHONDONTWRITEBYTECODE.
 """
-from __future__ import annotations
-
 import atexit
 import functools
 import importlib.util
@@ -23,7 +21,7 @@ MAIN = Path(__file__).resolve().parent.parent / "main.py"
 compiled_anew = runner.compiled
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def main_code() -> CodeType:
     """Return the code of main.py, as an import finds it."""
     return SourceFileLoader("main", str(MAIN)).get_code("main")
@@ -37,7 +35,7 @@ def imported_main() -> ModuleType:
     return sys.modules["main"]
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def compiled(source: Path) -> str:
     """Return a .pyc file that runs, and is imported, like a file of Python."""
     if source != MAIN:

@@ -1,6 +1,4 @@
 """Specs on what plan and apply do with a stack in native syntax."""
-from __future__ import annotations
-
 import json
 
 from native import block

@@ -1,6 +1,4 @@
 """Marks for the specs that need something which Windows lacks. Each skip names that feature."""
-from __future__ import annotations
-
 import os
 import unittest
 

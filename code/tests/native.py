@@ -2,8 +2,6 @@
 
 Resources are terraform_data and data sources terraform_remote_state, which the real tool knows without any provider.
 """
-from __future__ import annotations
-
 import json
 import os
 import re

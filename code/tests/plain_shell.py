@@ -3,8 +3,6 @@
 Terragrunt's get_env() can read any variable, so the list says what stays. A spec that is about a
 setting sets it.
 """
-from __future__ import annotations
-
 import os
 import re
 

@@ -5,8 +5,6 @@ known, and a few processes begin to take the specs from one queue. A stand-in wa
 and ends as that has ended. MINIGRAPH_ONE_PROCESS=1 switches this off, for a debugger or coverage.
 On Windows, which has no fork, it is always off.
 """
-from __future__ import annotations
-
 import gc
 import importlib
 import itertools
@@ -19,7 +17,7 @@ import traceback
 import unittest
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import NamedTuple, Optional
+from typing import NamedTuple
 
 import support
 
@@ -150,7 +148,7 @@ class StandIn(unittest.TestCase):
     def __str__(self) -> str:
         return str(self.spec)
 
-    def shortDescription(self) -> Optional[str]:
+    def shortDescription(self) -> str | None:
         return self.spec.shortDescription()
 
     def ends_as_the_other_does(self) -> None:
@@ -202,7 +200,7 @@ def specs_in(module: str, loader: unittest.TestLoader) -> unittest.TestSuite | u
 
 def spread(package: str) -> Callable[..., unittest.TestSuite]:
     """Return the load_tests of a folder of specs."""
-    def load_tests(loader: unittest.TestLoader, _: unittest.TestSuite, pattern: Optional[str]) -> unittest.TestSuite:
+    def load_tests(loader: unittest.TestLoader, _: unittest.TestSuite, pattern: str | None) -> unittest.TestSuite:
         files = sorted(Path(sys.modules[package].__path__[0]).glob(pattern or "test*.py"))
         specs = unittest.TestSuite(specs_in(f"{package}.{each.stem}", loader) for each in files if each.stem != "__init__")
         is_spread = hasattr(os, "fork") and not os.environ.get("MINIGRAPH_ONE_PROCESS")

@@ -1,6 +1,4 @@
 """What the specs share: the path to main.py, graphs from text, configurations from a few lines, commands in process."""
-from __future__ import annotations
-
 import contextlib
 import gc
 import io
@@ -14,7 +12,8 @@ import time
 import unittest
 import warnings
 from pathlib import Path
-from typing import Any, Callable, Iterator, NamedTuple
+from typing import Any, NamedTuple
+from collections.abc import Callable, Iterator
 from unittest import mock
 
 import plain_shell
@@ -58,7 +57,7 @@ def config(content: Any, **others: Any) -> main.Config:
         return main.load_config(directory)
 
 
-def temporary_directory() -> "tempfile.TemporaryDirectory[str]":
+def temporary_directory() -> tempfile.TemporaryDirectory[str]:
     """Return a new directory, in memory where the system has one, that goes at the end of a ``with`` or at its cleanup."""
     return tempfile.TemporaryDirectory(prefix="minigraph-test-", dir=cases.memory())
 

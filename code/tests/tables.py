@@ -1,11 +1,9 @@
 """Two ways to state a rule: rows of the form "INPUT  ->  RESULT", and a whole answer."""
-from __future__ import annotations
-
 import json
 import os
 import re
 import textwrap
-from typing import Callable
+from collections.abc import Callable
 
 import random_expressions
 from native import Edited, block

@@ -7,8 +7,6 @@
 5. A file whose name begins with a dot is hidden, as on Samba, so O_TRUNC refuses it.
 6. A file that another program holds, see ``held``, cannot be opened or shortened either.
 """
-from __future__ import annotations
-
 import builtins
 import contextlib
 import ctypes

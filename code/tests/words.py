@@ -3,8 +3,6 @@
 "<<" and ">>" are the braces of a block, and "; " ends a line. "T a" is a terraform_data, and "T.a" refers to it.
 The text is main.tf, up to a word such as "@m/main.tf", which begins another file.
 """
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -18,11 +18,9 @@ PATH it runs on the same stacks, up to --terraform-limit resources.
 The targets are those of the project; each one missed is named at the end, and the exit status is then 1.
 With --tiny no target counts, and the status is 1 only if a part or one of its commands fails.
 """
-from __future__ import annotations
-
 import argparse
 import sys
-from typing import Callable, Optional, Sequence
+from collections.abc import Callable, Sequence
 
 from benchmarks.engine import bench_against, bench_commands
 from benchmarks.growth import bench_growth
@@ -45,7 +43,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
     "across": bench_across, "page": bench_page, "plans": bench_plans, "layout": bench_layout}
 
 
-def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
+def read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     """Return the options, sizes as numbers and shapes as names that exist."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n")[0])
     parser.add_argument("--sizes", default="", help="comma list (default 1000,10000)")
@@ -72,7 +70,7 @@ def read_options(arguments: Optional[Sequence[str]]) -> argparse.Namespace:
     return options
 
 
-def main(arguments: Optional[Sequence[str]] = None) -> int:
+def main(arguments: Sequence[str] | None = None) -> int:
     """Run what was asked for, print the tables, and return 1 where a target was missed."""
     options = read_options(arguments)
     asked = [bench for part, bench in PARTS.items() if options.all or getattr(options, part)]

@@ -8,8 +8,6 @@ To import this file does two things for the whole process:
 
 A tool in a folder reaches this file through the workshop.py of that folder.
 """
-from __future__ import annotations
-
 import atexit
 import contextlib
 import functools
@@ -24,7 +22,8 @@ import sys
 import tempfile
 import traceback
 from pathlib import Path
-from typing import Any, Mapping, NamedTuple, Optional
+from typing import Any, NamedTuple
+from collections.abc import Mapping
 
 TOOLS = Path(__file__).resolve().parent
 CODE = TOOLS.parent
@@ -62,7 +61,7 @@ def load_main() -> Any:
     return importlib.import_module("main")
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def load_program(source: Path) -> Any:
     """Return a main.py as a module, which may be another than ours."""
     specification = importlib.util.spec_from_file_location("checked_main", source)
@@ -77,7 +76,7 @@ class Minigraph:
 
     name = "minigraph"
 
-    def run(self, directory: str, *argv: str, environment: Optional[Mapping[str, str]] = None) -> Outcome:
+    def run(self, directory: str, *argv: str, environment: Mapping[str, str] | None = None) -> Outcome:
         """Return the outcome of main(["-chdir=directory", *argv])."""
         main = load_main()
         out, err = captured_stream(), captured_stream()
@@ -100,7 +99,7 @@ class Minigraph:
         return Outcome(status or 0, captured_text(out), captured_text(err))
 
 
-def set_environment(settings: Mapping[str, Optional[str]]) -> None:
+def set_environment(settings: Mapping[str, str | None]) -> None:
     """Set variables of our own environment. None removes one."""
     for name, text in settings.items():
         if text is None:
@@ -127,11 +126,11 @@ class Program:
         self.name = name
         self.command = command
 
-    def run(self, directory: str, *argv: str, environment: Optional[Mapping[str, str]] = None) -> Outcome:
+    def run(self, directory: str, *argv: str, environment: Mapping[str, str] | None = None) -> Outcome:
         """Return the outcome of the command line."""
         return call(directory, *self.command, *argv, **(environment or {}))
 
-    def start(self, directory: str, *argv: str) -> "subprocess.Popen[str]":
+    def start(self, directory: str, *argv: str) -> subprocess.Popen[str]:
         """Return the running process; its standard output can be read line by line."""
         return subprocess.Popen(
             [*self.command, *argv],
@@ -158,7 +157,7 @@ def quiet_environment() -> dict[str, str]:
     return {**os.environ, **settings, "GOGC": "off"}  # a run of the real tool ends before it needs its memory back
 
 
-def memory() -> Optional[str]:
+def memory() -> str | None:
     """Return where directories lie in memory, if anywhere: nothing in them must outlive a power cut."""
     return "/dev/shm" if "TMPDIR" not in os.environ and os.access("/dev/shm", os.W_OK) else None
 
@@ -168,7 +167,7 @@ def scratch(prefix: str) -> str:
     return os.path.realpath(tempfile.mkdtemp(prefix=prefix, dir=memory()))
 
 
-def real_tool() -> Optional[Program]:
+def real_tool() -> Program | None:
     """Return tofu or terraform, whichever is on PATH."""
     for name in ("tofu", "terraform"):
         if shutil.which(name):
@@ -181,7 +180,7 @@ def program() -> Program:
     return Program("program", [sys.executable, "-S", compiled(CODE / "main.py")])
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def compiled(source: Path) -> str:
     """Return the compiled form of a file of Python, which runs (and is imported) like the file itself."""
     directory = tempfile.mkdtemp(prefix="minigraph-compiled-", dir=memory())

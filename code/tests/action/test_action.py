@@ -1,6 +1,4 @@
 """The GitHub action's step, against a stand-in on loopback. try_workflow.py runs it with act."""
-from __future__ import annotations
-
 import json
 import re
 import shutil

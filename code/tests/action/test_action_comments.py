@@ -1,6 +1,4 @@
 """Which comments the GitHub action changes, against the API's stand-in in this process."""
-from __future__ import annotations
-
 import copy
 import json
 import re

@@ -1,6 +1,4 @@
 """How the GitHub action makes its requests, against stand-ins on loopback. Nothing waits."""
-from __future__ import annotations
-
 import os
 import sys
 import unittest

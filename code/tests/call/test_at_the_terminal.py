@@ -1,6 +1,4 @@
 """What a newcomer meets at a prompt. tools/front_ends/try_terminal.py tries the first two in real shells."""
-from __future__ import annotations
-
 import io
 import json
 import os

@@ -1,6 +1,4 @@
 """The commands as their user meets them: exit statuses, streams, files written, JSON."""
-from __future__ import annotations
-
 import io
 import json
 import os

@@ -1,6 +1,4 @@
 """init, refresh and state mv, which courses teach beside plan and apply."""
-from __future__ import annotations
-
 import os
 from unittest import mock
 

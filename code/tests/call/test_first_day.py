@@ -1,6 +1,4 @@
 """Every usual layout gets a useful answer at its top, and the words of other tools lead somewhere."""
-from __future__ import annotations
-
 import json
 
 from native import Committed, block

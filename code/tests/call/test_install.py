@@ -1,6 +1,4 @@
 """Installing: what the package takes from the program. CI builds and installs the wheel."""
-from __future__ import annotations
-
 import os
 import re
 import unittest

@@ -1,6 +1,4 @@
 """What is asked where there is nothing to answer from, and plans away from their stack."""
-from __future__ import annotations
-
 import json
 import os
 from typing import Any

@@ -1,6 +1,4 @@
 """How words become commands and options, what is refused, and the layout of errors and help."""
-from __future__ import annotations
-
 import contextlib
 import io
 import re

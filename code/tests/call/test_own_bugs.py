@@ -1,6 +1,4 @@
 """An unexpected exception is told as a bug of minigraph."""
-from __future__ import annotations
-
 import contextlib
 import io
 import sys

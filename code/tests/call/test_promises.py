@@ -1,6 +1,4 @@
 """What users of earlier releases had keeps working: what those stored, typed and wrote. Named after what they had."""
-from __future__ import annotations
-
 import ast
 import json
 import os

@@ -1,6 +1,4 @@
 """What a script reads is as in OpenTofu 1.11.5: exit codes, JSON, one output, and the files afterwards."""
-from __future__ import annotations
-
 import io
 import json
 import os

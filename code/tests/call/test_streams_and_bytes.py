@@ -1,6 +1,4 @@
 """What a command does if its output is slow or full, or its input is no text."""
-from __future__ import annotations
-
 import errno
 import io
 import json

@@ -1,6 +1,4 @@
 """Checks an edit, pastes what the advice says, and checks again."""
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,6 +1,4 @@
 """Edits of a stack with a backend and a bucket, and the verdict on each."""
-from __future__ import annotations
-
 from native import block
 from tables import Checked
 

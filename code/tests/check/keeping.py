@@ -1,6 +1,4 @@
 """Asks for the advice on an edit, pastes it, and tells what is still destroyed."""
-from __future__ import annotations
-
 from native import ROOT_MODULE, Committed, block
 
 BUCKET = block("aws_s3_bucket.a", 'bucket = "photos"')

@@ -1,6 +1,4 @@
 """Writes the plans of a stack's environments, and hands them to the check."""
-from __future__ import annotations
-
 import shutil
 
 from check.advice import Following

@@ -1,6 +1,4 @@
 """An accepted loss is in plain sight, and a comment can say which one it means. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import re
 
 from native import Committed, block

@@ -1,6 +1,4 @@
 """One diff fits several intentions. The check's advice keeps the object, whichever the author had."""
-from __future__ import annotations
-
 import os
 import re
 

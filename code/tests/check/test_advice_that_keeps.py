@@ -1,6 +1,4 @@
 """Advice that promises to keep something is followed, and the forecast then shows that it is kept."""
-from __future__ import annotations
-
 import re
 import shlex
 

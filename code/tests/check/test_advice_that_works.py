@@ -1,6 +1,4 @@
 """Each piece of advice is pasted, and the check then finds what it has promised."""
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

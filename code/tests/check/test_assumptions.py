@@ -1,6 +1,4 @@
 """An assumption holds only while the change leaves it alone. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import re
 
 from native import block

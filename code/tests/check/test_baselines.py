@@ -1,6 +1,4 @@
 """Each file in baselines/ is a test. code/tools/spec_quality/baselines.py explains them, and rewrites their recorded part."""
-from __future__ import annotations
-
 import unittest
 from functools import partialmethod
 from pathlib import Path

@@ -1,6 +1,4 @@
 """A seeded sample of the baselines meets each law of code/tools/crossing. CI tries many more."""
-from __future__ import annotations
-
 import unittest
 from random import Random
 from unittest import mock

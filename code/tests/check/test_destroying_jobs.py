@@ -1,6 +1,4 @@
 """A job that nobody has to start must not begin to destroy."""
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """Two revisions: what a change does to the order, and which findings are new."""
-from __future__ import annotations
-
 import json
 import os
 import subprocess

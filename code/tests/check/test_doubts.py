@@ -1,6 +1,4 @@
 """A doubt is raised where there is one, and nowhere else."""
-from __future__ import annotations
-
 import re
 
 from native import ROOT_MODULE, Committed, block

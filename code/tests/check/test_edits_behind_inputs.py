@@ -1,6 +1,4 @@
 """The edit that a report names is the one whose undoing matters."""
-from __future__ import annotations
-
 import re
 from unittest import mock
 
@@ -46,7 +44,7 @@ class ATerragruntInput(Placing):
     def test_beside_a_name_that_only_terragrunt_resolves_no_bystander_is_blamed(self):
         for name in ("future.x", "values.x", "include.root.locals.x", "dependency.d.inputs.x"):
             unit = block("locals", "size = «1¦2»", "a = «1¦2»") + block('dependency "d"', 'config_path = "../d"')
-            unit += 'inputs = { name = "${local.a}-${%s}" }\n' % name
+            unit += f'inputs = {{ name = "${{local.a}}-${{{name}}}" }}\n'
             with self.subTest(name):
                 self.assertEqual(["app/terragrunt.hcl:3"], self.places(
                     {"app/main.tf": STORE, "app/terragrunt.hcl": unit, "d/main.tf": STORE, "d/terragrunt.hcl": "inputs = {}\n"}))

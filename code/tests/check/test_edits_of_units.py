@@ -1,6 +1,4 @@
 """Edits of a Terragrunt unit that lose objects. Terragrunt 1.0.6 plans each loss on a twin."""
-from __future__ import annotations
-
 import re
 
 from native import block

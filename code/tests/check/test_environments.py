@@ -1,6 +1,4 @@
 """With which files of variables, and in which workspaces, a stack is compared."""
-from __future__ import annotations
-
 import json
 import os
 import re

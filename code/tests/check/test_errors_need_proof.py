@@ -1,6 +1,4 @@
 """Code is invalid only if the language makes it so, and a comment accepts an error that we get wrong."""
-from __future__ import annotations
-
 from native import Committed, Edited, block
 
 BACKEND = block("terraform", block('backend "s3"', 'key = "k"'))

@@ -1,6 +1,4 @@
 """Which file Terraform gets, if a module, a unit and a generate block have one. Terragrunt 1.0.6 agrees with each."""
-from __future__ import annotations
-
 import re
 
 from native import Committed, block

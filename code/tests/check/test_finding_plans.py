@@ -1,6 +1,4 @@
 """Each file that is meant as a plan is read, and goes to the run that it singles out."""
-from __future__ import annotations
-
 import gzip
 import json
 import lzma

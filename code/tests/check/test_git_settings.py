@@ -1,6 +1,4 @@
 """The same change gets the same verdict in every clone, and a git that fails has not said "no"."""
-from __future__ import annotations
-
 import contextlib
 import os
 import subprocess

@@ -1,6 +1,4 @@
 """One root module sets the variables of another. Each edit that passes has a twin that stops."""
-from __future__ import annotations
-
 from check.advice import Following
 from native import ROOT_MODULE, block, handed
 

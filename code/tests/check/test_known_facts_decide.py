@@ -1,6 +1,4 @@
 """No report contradicts what the files show."""
-from __future__ import annotations
-
 from check.advice import Following
 from native import ROOT_MODULE, block
 from support import unwrapped

@@ -1,6 +1,4 @@
 """What lies behind a long start of a file, a value or an error counts like the rest."""
-from __future__ import annotations
-
 import json
 from unittest import mock
 

@@ -1,6 +1,4 @@
 """Each changed file ends in one account, and an answer is complete only if none is open."""
-from __future__ import annotations
-
 import json
 import shutil
 

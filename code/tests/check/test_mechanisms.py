@@ -1,6 +1,4 @@
 """Every mechanism of the check earns its place: without it, a baseline gets another verdict or names other resources."""
-from __future__ import annotations
-
 import unittest
 from unittest import mock
 

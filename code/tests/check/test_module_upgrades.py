@@ -1,6 +1,4 @@
 """What the check says of a version bump, and that its advice works once it is pasted."""
-from __future__ import annotations
-
 import json
 import random
 import re

@@ -1,6 +1,4 @@
 """A verdict is as wide as its evidence, so it names each setting that keeps something out of the check."""
-from __future__ import annotations
-
 import os
 import random
 import shutil

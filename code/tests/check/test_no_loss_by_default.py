@@ -1,6 +1,4 @@
 """Consent is what the user has written. No default, leftover file or variable of the shell lets a loss pass in silence."""
-from __future__ import annotations
-
 import json
 import os
 import re

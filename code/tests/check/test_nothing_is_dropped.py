@@ -1,6 +1,4 @@
 """What a user wrote or did, and minigraph did not use, is named."""
-from __future__ import annotations
-
 from native import ROOT_MODULE, Committed, block
 from support import RECORDED, run, unwrapped
 

@@ -2,8 +2,6 @@
 
 A job that must leave every verdict as it is belongs in tools/crossing/law_of_jobs.py. Any other gets a class here.
 """
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """Which files count as the pipeline's, and what it costs to read them."""
-from __future__ import annotations
-
 import sys
 from unittest import mock
 

@@ -1,6 +1,4 @@
 """A real plan settles its own run, if it is placed, whole and of this code."""
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,6 +1,4 @@
 """Plans end a stop only if they cover their stack. Otherwise the forecast stays for the others."""
-from __future__ import annotations
-
 import re
 
 from check.planning import LOWER, NAME, OLD_BUCKET, VARIABLES, Planning, backend, shown

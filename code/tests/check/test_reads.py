@@ -1,6 +1,4 @@
 """What a run reads is observed with its own inputs, and only that clears it. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import json
 import os
 import pathlib

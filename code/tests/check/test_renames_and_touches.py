@@ -1,6 +1,4 @@
 """A change since a revision: which stacks it touches, and what it destroys."""
-from __future__ import annotations
-
 import json
 import os
 

@@ -1,6 +1,4 @@
 """review -since as a check that a team requires: every touched stack is compared, or named."""
-from __future__ import annotations
-
 import json
 import os
 import random

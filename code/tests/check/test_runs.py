@@ -1,6 +1,4 @@
 """Which runs two revisions have, and which old run has the objects of a new one. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 from native import block
 from tables import Checked
 

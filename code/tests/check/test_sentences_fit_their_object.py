@@ -1,6 +1,4 @@
 """A sentence of a report is true of the object that it is about."""
-from __future__ import annotations
-
 from native import ROOT_MODULE, block
 from tables import Specs
 

@@ -1,6 +1,4 @@
 """The check: a blocked author sees all that is destroyed, and is sent to the right place."""
-from __future__ import annotations
-
 import json
 import re
 import subprocess

@@ -1,6 +1,4 @@
 """The settings mean what the pipeline does with them. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import json
 
 from native import block

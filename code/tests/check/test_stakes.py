@@ -1,6 +1,4 @@
 """Each doubt is weighed by what its worst case would lose. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import json
 import re
 

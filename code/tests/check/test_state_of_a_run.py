@@ -1,6 +1,4 @@
 """Each side of a run has a state, by which stacks and environments are paired. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 from native import block
 from tables import Checked
 

@@ -1,6 +1,4 @@
 """A stop is needed, and its advice does no harm."""
-from __future__ import annotations
-
 from itertools import product
 
 from check.advice import Following

@@ -1,6 +1,4 @@
 """Where the files tell the outcome, the check gives no "may". «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 from unittest import mock
 
 from native import Committed, block

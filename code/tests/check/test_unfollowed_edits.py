@@ -1,6 +1,4 @@
 """An edit that no forecast follows is a risk if it can decide which objects exist, and else is only named."""
-from __future__ import annotations
-
 import re
 
 from native import Committed

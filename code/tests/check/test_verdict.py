@@ -1,6 +1,4 @@
 """A green check needs evidence, and a red one a reason. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import inspect
 import json
 import random

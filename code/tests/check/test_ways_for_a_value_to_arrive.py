@@ -1,6 +1,4 @@
 """An edit that stops the check in a plain tfvars file stops it however the value arrives."""
-from __future__ import annotations
-
 import random
 
 from check.advice import Following

@@ -1,6 +1,4 @@
 """A stop names what it could lose, and what reaches nothing is harmless. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import json
 import re
 from unittest import mock

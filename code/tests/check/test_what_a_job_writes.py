@@ -1,6 +1,4 @@
 """What a CI job writes into its checkout is no part of the change."""
-from __future__ import annotations
-
 import contextlib
 import os
 import re

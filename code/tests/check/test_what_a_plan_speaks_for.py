@@ -1,6 +1,4 @@
 """A fresh plan speaks for its own state and inputs, and for no others."""
-from __future__ import annotations
-
 import base64
 import json
 

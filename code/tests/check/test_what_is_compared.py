@@ -1,6 +1,4 @@
 """Which stacks a change touches, and what a comparison says that it left out."""
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

@@ -1,6 +1,4 @@
 """Changes that stop the check, and the steps that take the way out which it offers."""
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

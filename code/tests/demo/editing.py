@@ -1,6 +1,4 @@
 """The text of the demo, and a way to put a mistake into it."""
-from __future__ import annotations
-
 from support import FIXTURES
 
 DEMO = (FIXTURES / "demo" / "main.tf.json").read_text()

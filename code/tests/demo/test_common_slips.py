@@ -1,6 +1,4 @@
 """The commonest slips of a learner get a hint, and doing what it says gives a plan."""
-from __future__ import annotations
-
 import json
 import re
 

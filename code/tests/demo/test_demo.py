@@ -1,6 +1,4 @@
 """Around the demo: the ways to go wrong, the same bytes in every run, and a state shared with the real tool."""
-from __future__ import annotations
-
 import contextlib
 import os
 import shutil
@@ -8,7 +6,8 @@ import subprocess
 import sys
 import tempfile
 import unittest
-from typing import Any, Iterator
+from typing import Any
+from collections.abc import Iterator
 
 import cases
 from tutorial.lesson import files
@@ -27,8 +26,8 @@ class NothingButAClearError(unittest.TestCase):
             for name, content in files_given.items():
                 write(directory, name, content)
             before = files(directory)
-            done = subprocess.run([*cases.program().command, *words], cwd=directory, stdout=subprocess.PIPE,
-                                  stderr=subprocess.PIPE, universal_newlines=True, encoding="utf-8")
+            done = subprocess.run([*cases.program().command, *words], cwd=directory, capture_output=True,
+                                  text=True, encoding="utf-8")
             self.assertEqual((done.returncode, done.stdout), (1, ""), words)
             self.assertIn(says, done.stderr)
             self.assertNotIn("Traceback", done.stderr)
@@ -75,7 +74,7 @@ class SameBytesEveryRun(unittest.TestCase):
             code = os.path.dirname(cases.compiled(CODE / "main.py"))
             script = f"import sys; sys.path.insert(0, {code!r}); import main\nfor words in {calls!r}: main.main(words)\n"
             outputs = [subprocess.run([sys.executable, "-S", "-c", script], env={**os.environ, "PYTHONHASHSEED": seed},
-                                      stdout=subprocess.PIPE, stderr=subprocess.PIPE) for seed in ("1", "2")]
+                                      capture_output=True) for seed in ("1", "2")]
         self.assertEqual(outputs[0].stdout, outputs[1].stdout)
         self.assertEqual(outputs[0].stderr, outputs[1].stderr)
         self.assertEqual(outputs[0].stderr.count(b"Error: Cycle: "), 2)
@@ -102,7 +101,7 @@ class StateSharedWithTheRealTool(unittest.TestCase):
     def real(self, directory: str, *words: str) -> str:
         """Run the real tool and return what it prints."""
         done = subprocess.run([str(TOOL), *words], cwd=directory,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, universal_newlines=True, encoding="utf-8")
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, encoding="utf-8")
         self.assertEqual(done.returncode, 0, done.stdout)
         return done.stdout
 

@@ -1,6 +1,4 @@
 """Whoever writes main.tf.json by hand gets one error for one mistake, at its line, with a step that works."""
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,13 +1,12 @@
 """Finds the examples in the documents, and lays out the clone in which they run."""
-from __future__ import annotations
-
 import os
 import re
 import shlex
 import shutil
 import sys
 from pathlib import Path
-from typing import NamedTuple, Sequence
+from typing import NamedTuple
+from collections.abc import Sequence
 
 import cases
 from support import CODE, FIXTURES

@@ -1,6 +1,4 @@
 """Copies the present code of main.py into outputs/docs/source.md."""
-from __future__ import annotations
-
 import functools
 import re
 import textwrap

@@ -2,8 +2,6 @@
 
 The blocks marked `pycon` are one session at Python's prompt. It has the names of main.py, and those of ``example``.
 """
-from __future__ import annotations
-
 import ast
 import json
 import re

@@ -1,6 +1,4 @@
 """What outputs/ claims beyond its commands (test_documents.py runs those): the rules and the usual suspects."""
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -9,7 +7,7 @@ import shutil
 import subprocess
 import sys
 import unittest
-from typing import Iterator
+from collections.abc import Iterator
 
 from native import Committed
 from support import CODE, FIXTURES, InStack, main, write

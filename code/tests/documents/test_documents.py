@@ -11,8 +11,6 @@ The blocks of a document are one session in a shell, in a clone of its own whose
 The output of a command with -json is shown rewrapped. --write names what it cannot refresh: an output with "...",
 a command that fails, and a screenshot.
 """
-from __future__ import annotations
-
 import contextlib
 import io
 import json
@@ -25,7 +23,8 @@ import tempfile
 import textwrap
 import unittest
 from pathlib import Path
-from typing import Any, Sequence
+from typing import Any
+from collections.abc import Sequence
 from unittest import mock
 
 import cases
@@ -165,7 +164,7 @@ def written_anew(path: Path) -> str:
 def drawn_anew(arguments: Sequence[str]) -> str:
     """Return the picture that a command draws beside the fixtures."""
     return subprocess.run([*cases.program().command, *arguments], cwd=str(FIXTURES), stdout=subprocess.PIPE,
-                          universal_newlines=True, encoding="utf-8").stdout
+                          text=True, encoding="utf-8").stdout
 
 
 # --- specs ----------------------------------------------------------------------------
@@ -305,7 +304,7 @@ class Additions(unittest.TestCase):
     def said(self, directory: str, *words: str) -> str:
         """Return what the grown program prints."""
         return subprocess.run([sys.executable, "-S", self.grown, *words], cwd=directory, stdout=subprocess.PIPE,
-                              universal_newlines=True, encoding="utf-8").stdout
+                              text=True, encoding="utf-8").stdout
 
     def test_the_new_type_is_applied(self) -> None:
         with support.temporary_directory() as name:

@@ -1,6 +1,4 @@
 """An example of the manual changes only its own folder, wherever its reader stands and whatever they did before."""
-from __future__ import annotations
-
 import re
 import subprocess
 import unittest

@@ -1,6 +1,4 @@
 """outputs/docs/source.md shows the code that main.py has, in the one order in which a learner reads it."""
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,6 +1,4 @@
 """How check_rows.py draws edits of blocks and judges their forecasts. The schema here is made up, and no provider runs."""
-from __future__ import annotations
-
 import contextlib
 import io
 import unittest

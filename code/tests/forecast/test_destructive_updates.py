@@ -1,6 +1,4 @@
 """Updates in place that delete data, which a real plan shows as harmless."""
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """Changes after which existing data expires sooner, which a real plan shows as harmless."""
-from __future__ import annotations
-
 import json
 import re
 

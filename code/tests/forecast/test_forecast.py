@@ -1,6 +1,4 @@
 """The forecast: what a plan will do, from two revisions alone. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 import json
 import re
 import unittest

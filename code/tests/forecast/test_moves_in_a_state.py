@@ -2,8 +2,6 @@
 
 OpenTofu 1.11.5 and Terraform 1.15.5 plan these as they stand here; code/tools/real_tools/random_moves.py draws more.
 """
-from __future__ import annotations
-
 from native import Edited, block
 
 TOFU = {".terraform.lock.hcl": '# This file is maintained automatically by "tofu init".\n'}

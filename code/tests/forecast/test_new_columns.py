@@ -1,6 +1,4 @@
 """A BigQuery table may gain a column. Any other edit of its schema stays a risk."""
-from __future__ import annotations
-
 from native import block
 from tables import Specs
 

@@ -1,6 +1,4 @@
 """What the forecast makes of the language of the newest Terraform and OpenTofu, and of words that it has never heard of."""
-from __future__ import annotations
-
 from native import ROOT_MODULE, block, lock
 from tables import Specs
 

@@ -1,6 +1,4 @@
 """An edit that can destroy something is forecast or named as not compared, and a guess is never sure."""
-from __future__ import annotations
-
 from native import Edited, block, moved
 
 

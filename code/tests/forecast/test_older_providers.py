@@ -1,6 +1,4 @@
 """Everyday updates of what holds data pass, in each release whose source was read."""
-from __future__ import annotations
-
 from native import block
 from tables import Specs
 

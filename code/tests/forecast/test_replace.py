@@ -1,6 +1,4 @@
 """-replace on the read-only commands, and how all commands count dependents and find an address."""
-from __future__ import annotations
-
 import json
 import os
 import re

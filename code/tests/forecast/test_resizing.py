@@ -2,8 +2,6 @@
 
 The results are those of the custom diffs that corrections.txt names.
 """
-from __future__ import annotations
-
 from itertools import product
 
 import main

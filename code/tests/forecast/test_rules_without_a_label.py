@@ -1,6 +1,4 @@
 """A type can have rules without a label, and rules belong to the provider that was read."""
-from __future__ import annotations
-
 from unittest import mock
 
 from check.advice import Following

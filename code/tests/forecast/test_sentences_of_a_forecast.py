@@ -1,6 +1,4 @@
 """What a forecast says of a change is true of that very object, and leads to something to act on."""
-from __future__ import annotations
-
 from native import Edited, block, moved
 
 

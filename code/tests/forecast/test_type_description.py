@@ -1,6 +1,4 @@
 """How tools/type_table/describe.py prints the rows of a team's own provider. The provider here is made up."""
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

@@ -1,6 +1,4 @@
 """What the table says of the data platforms."""
-from __future__ import annotations
-
 from native import block
 from tables import Specs
 

@@ -2,8 +2,6 @@
 
 The results for AWS are those of real plans with the provider 6.46.0.
 """
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """How tools/type_table reads the rules of a type from Go. The provider here is made up."""
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys
@@ -131,8 +129,8 @@ class TheSDK(Source):
 
     def test_a_set_with_a_hash_of_its_own_has_the_keys_that_the_hash_reads(self):
         def row(function):
-            return self.row(sdk('"disk": {Type: schema.TypeSet, Optional: true, Set: %s, Elem: &schema.Resource{'
-                                'Schema: map[string]*schema.Schema{"a": common.Name(false)}}},' % function)
+            return self.row(sdk(f'"disk": {{Type: schema.TypeSet, Optional: true, Set: {function}, Elem: &schema.Resource{{'
+                                'Schema: map[string]*schema.Schema{"a": common.Name(false)}}},')
                             + "func by(keys ...string) Hash { return func(m Map) int { for _, k := range keys { h(m[k]) } } }")
         self.assertEqual("hashed disk=a,zone", row('func(v any) int { m := v.(Map); return h(m["a"], m[common.Zone]) }'))
         self.assertEqual("hashed disk=a", row('library.SimpleHash("a")'))
@@ -368,7 +366,7 @@ class Releases(Source):
 
     def test_so_has_a_default_and_a_computed_argument(self):
         self.assertEqual("defaults a=x@-1.1 a=y@1.1-1.2 | kept a@1.2-", self.row(
-            *(sdk('"a": {Optional: true, %s},' % more) for more in ('Default: "x"', 'Default: "y"', "Computed: true"))))
+            *(sdk(f'"a": {{Optional: true, {more}}},') for more in ('Default: "x"', 'Default: "y"', "Computed: true"))))
 
     def test_the_arguments_of_all_releases_are_listed_with_those_in_their_blocks(self):
         disk = '"disk": {Optional: true, Elem: &schema.Resource{Schema: map[string]*schema.Schema{"size": common.Name(false)}}},'

@@ -1,6 +1,4 @@
 """A count that the files do not tell may be any number."""
-from __future__ import annotations
-
 from native import ROOT_MODULE, Edited, block
 
 START = ROOT_MODULE + block('variable "n"') + block('variable "a"')

@@ -1,6 +1,4 @@
 """When two values that are not known count as equal, and what a doubt about them advises."""
-from __future__ import annotations
-
 import json
 import os
 import random
@@ -34,10 +32,10 @@ class EqualMeansMadeOfEqualParts(Specs):
 
         def symbols(pair, given):
             inputs = main.Inputs(self.directory)
-            inputs.variables = {name: main.Given(main.constant_value("${%s}" % code), "") for name, code in given.items()}
+            inputs.variables = {name: main.Given(main.constant_value(f"${{{code}}}"), "") for name, code in given.items()}
             root = main.ModuleInstance(config, inputs)
             try:
-                values = [root.compute(main.template_tree("${%s}" % code)) for code in pair]
+                values = [root.compute(main.template_tree(f"${{{code}}}")) for code in pair]
             except main.InvalidValue:  # no plan is made then
                 return set()
             return {main.value_symbol(value) for value in values if main.is_known(value) or not given}

@@ -1,6 +1,4 @@
 """What tools/type_table makes of a release that has a type in a form which it cannot read."""
-from __future__ import annotations
-
 import unittest
 
 import rows

@@ -1,6 +1,4 @@
 """What a forecast knows of values that only the state has. «OLD¦NEW» marks an edit."""
-from __future__ import annotations
-
 from native import block, lock
 from tables import Specs
 

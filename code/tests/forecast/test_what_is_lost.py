@@ -1,6 +1,4 @@
 """Which objects are lost for good when they are destroyed, and what the answer calls that."""
-from __future__ import annotations
-
 from native import block
 from support import main
 from tables import Specs, planned

@@ -1,6 +1,4 @@
 """Has an error explained beside the files that it speaks of."""
-from __future__ import annotations
-
 import re
 
 from native import Committed

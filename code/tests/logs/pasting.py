@@ -3,8 +3,6 @@
 1. More lines of the same log, or a prefix on each line, never lose the cause.
 2. An excerpt may get a weaker answer, but never another cause, and never a denial of the true one.
 """
-from __future__ import annotations
-
 import json
 import re
 

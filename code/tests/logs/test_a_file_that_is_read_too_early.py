@@ -1,6 +1,4 @@
 """file() reads as soon as its path is known, so a depends_on cannot cure it in the plan."""
-from __future__ import annotations
-
 from engine import Engine, file, thing
 from support import unwrapped
 

@@ -1,6 +1,4 @@
 """Advice on a stack that is applied is followed with the engine, and each object is still there afterwards."""
-from __future__ import annotations
-
 from engine import Engine, call, moved, thing
 from native import block
 from support import unwrapped

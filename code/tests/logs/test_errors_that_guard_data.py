@@ -1,6 +1,4 @@
 """An error may be the last guard of some data, so explain names the loss before any way past it."""
-from __future__ import annotations
-
 import json
 import re
 

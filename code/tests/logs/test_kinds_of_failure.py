@@ -1,6 +1,4 @@
 """What an error says decides where timings looks for the reason."""
-from __future__ import annotations
-
 import json
 
 import main

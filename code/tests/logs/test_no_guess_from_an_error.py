@@ -1,6 +1,4 @@
 """explain names no suspect that the error rules out."""
-from __future__ import annotations
-
 import json
 
 from native import Stacks, block

@@ -1,6 +1,4 @@
 """The times that are read from a log, and what a failed apply is told. A row has lines of a log."""
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -1,6 +1,4 @@
 """The log of an apply: its steps in every form it comes in, what decided the time, other numbers of workers."""
-from __future__ import annotations
-
 import gzip
 import html
 import io
@@ -9,7 +7,7 @@ import re
 import subprocess
 import unittest
 import zipfile
-from typing import Any, Optional
+from typing import Any
 
 from support import InStack, deps, write
 
@@ -127,7 +125,7 @@ def events(steps: list[Logged]) -> list[dict[str, Any]]:
             for moment, kind, step in lines_of(steps) for address, action, start, _ in [step]]
 
 
-def read(text: str) -> list[tuple[str, str, float, Optional[float]]]:
+def read(text: str) -> list[tuple[str, str, float, float | None]]:
     """Return address, action, start and end of the steps of the last apply in a log."""
     return [step[:4] for step in read_log(text)[-1]]
 

@@ -1,6 +1,4 @@
 """The links of the deciding chain that only a depends_on makes."""
-from __future__ import annotations
-
 import json
 
 from native import block

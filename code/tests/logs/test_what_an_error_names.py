@@ -1,6 +1,4 @@
 """An answer rests on what the error names, and begins with the failure."""
-from __future__ import annotations
-
 import re
 
 from native import Stacks, block

@@ -1,6 +1,4 @@
 """explain shows what the files know, and timings promises only what the log supports."""
-from __future__ import annotations
-
 import json
 
 from native import Stacks, block

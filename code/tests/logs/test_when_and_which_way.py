@@ -1,6 +1,4 @@
 """A failure has one account: when its step runs, what it lacks, and where its values come from."""
-from __future__ import annotations
-
 from logs.explaining import Explaining
 from native import ROOT_MODULE, block
 from support import unwrapped

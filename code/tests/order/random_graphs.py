@@ -1,8 +1,6 @@
 """Small random graphs, which are the same in every run."""
-from __future__ import annotations
-
 import random
-from typing import Iterator
+from collections.abc import Iterator
 
 Graph = dict[str, set[str]]
 

@@ -1,6 +1,4 @@
 """Why an edge exists: the argument, its text, its line; and loops, each shown as its closed path with every hop."""
-from __future__ import annotations
-
 import unittest
 
 from native import SHORT, Stacks, plain

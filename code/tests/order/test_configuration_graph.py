@@ -1,6 +1,4 @@
 """Which nodes and arrows the blocks of a stack make: resources, data sources, values and all that refers."""
-from __future__ import annotations
-
 import random
 import unittest
 

@@ -1,6 +1,4 @@
 """Cycles, waves and paths of plain graphs; graphlib of the standard library is the judge on random ones."""
-from __future__ import annotations
-
 import graphlib
 import json
 import os

@@ -1,6 +1,4 @@
 """In what order a destroy goes, for every object in a state and for stacks that have none here."""
-from __future__ import annotations
-
 import json
 from typing import Any
 

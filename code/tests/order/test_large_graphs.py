@@ -1,6 +1,4 @@
 """Large inputs: joining nodes instead of all pairs, limits, and pictures that stay readable."""
-from __future__ import annotations
-
 import gzip
 import io
 import itertools

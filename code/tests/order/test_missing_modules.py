@@ -1,6 +1,4 @@
 """Modules whose files are not here: what is known of them, what is only likely, and what nobody can know before init."""
-from __future__ import annotations
-
 import json
 import os
 

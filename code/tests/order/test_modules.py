@@ -1,6 +1,4 @@
 """Modules and provider configurations: which arrows they pass on, where modules are found, what is wrong with a call."""
-from __future__ import annotations
-
 import json
 import os
 import unittest

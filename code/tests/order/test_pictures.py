@@ -1,6 +1,4 @@
 """Transitive reduction, and the graph as DOT and SVG."""
-from __future__ import annotations
-
 import os
 import random
 import re

@@ -1,6 +1,4 @@
 """Constraints on a provider version that exclude each other stop init, so they are an error."""
-from __future__ import annotations
-
 from native import Committed, block, requires
 
 CALL = block('module "m"', 'source = "./m"') + block("aws_vpc.v")

@@ -1,6 +1,4 @@
 """validate refuses what the real tools refuse for its syntax, names or blocks, and nothing that they take."""
-from __future__ import annotations
-
 import os
 
 from support import InStack, write

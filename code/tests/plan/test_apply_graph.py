@@ -1,9 +1,8 @@
 """The graph of steps: the six rules on both sides, what gives way in a loop, and an independent closure as the judge."""
-from __future__ import annotations
-
 import random
 import unittest
-from typing import Iterator, NamedTuple
+from typing import NamedTuple
+from collections.abc import Iterator
 
 from support import deps, drawn
 

@@ -1,6 +1,4 @@
 """A file of variables is read as OpenTofu reads it, and a mistake in it never becomes a default."""
-from __future__ import annotations
-
 import os
 
 from engine import Engine, file, output

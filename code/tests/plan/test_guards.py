@@ -1,6 +1,4 @@
 """The side of && or || that decides spares the other one."""
-from __future__ import annotations
-
 from native import Stacks, block
 
 

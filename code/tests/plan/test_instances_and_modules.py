@@ -1,6 +1,4 @@
 """Plans with count, for_each, modules and data sources, and the addresses that name their objects."""
-from __future__ import annotations
-
 import os
 
 from engine import Engine, call, condition, file, output, thing

@@ -1,6 +1,4 @@
 """The work of the engine grows no faster than the job, and what it cannot store is refused first."""
-from __future__ import annotations
-
 from unittest import mock
 
 from engine import Engine, call, output, thing

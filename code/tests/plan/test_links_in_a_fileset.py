@@ -1,6 +1,4 @@
 """In the engine, fileset() follows links to directories. Each value is that of OpenTofu 1.11.5."""
-from __future__ import annotations
-
 import json
 import os
 from unittest import mock

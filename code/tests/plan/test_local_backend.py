@@ -1,6 +1,4 @@
 """The path of the local backend says where the state is, for every command."""
-from __future__ import annotations
-
 import json
 import os
 import shlex

@@ -1,6 +1,4 @@
 """On a stack of the four types, validate fails where OpenTofu does, and nothing runs. See `words.py` for the notation."""
-from __future__ import annotations
-
 from engine import Engine
 from support import unwrapped
 from tables import rows

@@ -1,6 +1,4 @@
 """What moved and removed blocks do in a plan and an apply."""
-from __future__ import annotations
-
 from unittest import mock
 
 from engine import Engine, call, file, moved, thing

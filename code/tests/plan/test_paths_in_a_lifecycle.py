@@ -1,6 +1,4 @@
 """In ignore_changes and replace_triggered_by, the real tools need a dot for an object and brackets for a map."""
-from __future__ import annotations
-
 import re
 
 from engine import Engine, thing

@@ -1,6 +1,4 @@
 """What `plan`, `apply` and `destroy` take: four types, in either spelling; all else is refused first."""
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,8 +1,7 @@
 """The plan: unknowns follow values, what is replaced and why, targets, create_before_destroy, outputs."""
-from __future__ import annotations
-
 import unittest
-from typing import Any, Optional, Sequence
+from typing import Any
+from collections.abc import Sequence
 
 from support import FIXTURES, config
 
@@ -13,7 +12,7 @@ Stack = dict[str, Any]
 BUILTIN = 'provider["terraform.io/builtin/terraform"]'
 
 
-def stack(outputs: Optional[dict[str, Any]] = None, values: Optional[dict[str, Any]] = None, **resources: Any) -> Stack:
+def stack(outputs: dict[str, Any] | None = None, values: dict[str, Any] | None = None, **resources: Any) -> Stack:
     """Return a configuration: a=... is terraform_data.a, pet_p random_pet.p, file_f local_file.f, sleep_s time_sleep.s."""
     types = {"pet": "random_pet", "file": "local_file", "sleep": "time_sleep"}
     found: Stack = {"output": {name: {"value": value} for name, value in (outputs or {}).items()}, "locals": values or {},
@@ -25,9 +24,9 @@ def stack(outputs: Optional[dict[str, Any]] = None, values: Optional[dict[str, A
     return {part: content for part, content in found.items() if content}
 
 
-def planned(content: Any, state: Optional[State] = None, gone: Sequence[str] = (), **options: Any) -> Plan:
+def planned(content: Any, state: State | None = None, gone: Sequence[str] = (), **options: Any) -> Plan:
     """Return the plan for a configuration and a state; the objects in ``gone`` no longer exist."""
-    def read(address: str, key: str, instance: Instance) -> Optional[dict[str, Any]]:
+    def read(address: str, key: str, instance: Instance) -> dict[str, Any] | None:
         return None if (f"{address} {key}" if key else address) in gone else instance.attributes
     return main.make_plan(main.plannable(config(content)), state or State(), PlanOptions(**options), read)
 

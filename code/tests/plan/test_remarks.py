@@ -1,6 +1,4 @@
 """apply never asks, so the plan says what its reader needs: one comment line under the heading."""
-from __future__ import annotations
-
 import json
 import re
 from unittest import mock

@@ -1,6 +1,4 @@
 """What the four types accept, how arguments are converted, and the wording of what is refused."""
-from __future__ import annotations
-
 import unittest
 from decimal import Decimal
 from typing import Any

@@ -1,6 +1,4 @@
 """The state file: every kind of value there and back, what is carried along, what is refused, serials and backups."""
-from __future__ import annotations
-
 import contextlib
 import json
 import re

@@ -1,6 +1,4 @@
 """The values of a plan and an apply: where they come from, what they must fulfil, and what stays hidden."""
-from __future__ import annotations
-
 import contextlib
 import os
 import re
@@ -55,14 +53,14 @@ class WhatFailsInOpenTofuFailsHere(Engine):
                  "tostring(var.names)", "merge(var.text, {})", 'coalescelist(["a"], null)', "tolist([null, []])", "0 / 0",
                  'format("%z", 1)', 'tonumber("10px")', 'csvdecode("")', "parseint(1, 10)", 'cidrcontains("::/8", "x")',
                  'textencodebase64("é", "us-ascii")', 'fileset(".", "[")', "log(-1, 2)", "var.flag || false"]
-        self.applied(self.NULLS + output("o", "[%s]" % ", ".join(f"can({each})" for each in codes)))
+        self.applied(self.NULLS + output("o", "[{}]".format(", ".join(f"can({each})" for each in codes))))
         self.assertEqual(dict.fromkeys(codes, False), dict(zip(codes, self.value("o"))))
 
     def test_and_what_has_a_value_there_has_it_here(self):
         values = {'coalescelist(var.names, ["a"])': ["a"], "concat(tolist([1]), tolist([true]))": [1, True], "5 % 0": 5,
                   "var.flag && true": False, "var.flag || true": True, 'cidrhost("010.0.0.0/24", 1)': "10.0.0.1",
                   'format("% d|%.3d|%E", 1, 2, 3)': " 1|002|3.000000E+00", 'parseint("Zz", 62)': 3817}
-        self.applied(self.NULLS + output("o", "[%s]" % ", ".join(values)))
+        self.applied(self.NULLS + output("o", "[{}]".format(", ".join(values))))
         self.assertEqual(values, dict(zip(values, self.value("o"))))
 
     def test_too_long_a_chain_of_operators_is_refused_with_that_reason(self):

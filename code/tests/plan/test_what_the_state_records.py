@@ -1,6 +1,4 @@
 """The marks and dependencies in the state are those that OpenTofu 1.11.5 records, since it goes on from them."""
-from __future__ import annotations
-
 from engine import Engine, call, condition, output, thing
 from native import block
 

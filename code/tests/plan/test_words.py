@@ -9,8 +9,6 @@ with 2 for var.n, and what is seen is all that this prints, the files that it le
     warned: TEXT    the apply succeeds, with a warning that has the text
     idle            nothing differs, as the real tool does nothing with the word either
 """
-from __future__ import annotations
-
 import re
 
 from support import main, shell_with, unwrapped

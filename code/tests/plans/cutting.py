@@ -3,8 +3,6 @@
 1. A cause is one of the whole plan, or is a doubt, or says no more than the lines that are left.
 2. An answer says which lines would help.
 """
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,9 +1,7 @@
 """Why a plan changes what it changes: the fewest edits that explain it, and the way back from each change."""
-from __future__ import annotations
-
 import json
 import unittest
-from typing import Any, Optional
+from typing import Any
 
 from support import InStack, planned_change
 
@@ -34,7 +32,7 @@ def change(address: str, action: str, before: dict[str, Any], after: dict[str, A
     return planned_change(address, action, before=before, after=after, forced=forced, **more)
 
 
-def way_of(text: str, changes: list[Planned], modules: Optional[dict[str, str]] = None,
+def way_of(text: str, changes: list[Planned], modules: dict[str, str] | None = None,
            drift: Any = (), old: str = "", **more: Any) -> Any:
     """Return the way back from the changes of a plan with this main.tf, and its configuration."""
     texts = {"": {"main.tf": text}, **{name: {"main.tf": held} for name, held in (modules or {}).items()}}

@@ -1,6 +1,4 @@
 """What OpenTofu 1.12 and Terraform 1.16 add. The texts follow internal/command/jsonformat/plan.go of each."""
-from __future__ import annotations
-
 import json
 import os
 

@@ -1,6 +1,4 @@
 """Which edit a change is traced to, in a forecast and in a plan. «OLD¦NEW» marks it."""
-from __future__ import annotations
-
 import json
 
 from native import Committed, block, lock

@@ -1,6 +1,4 @@
 """What the other changes in a plan, and the values that stay, tell about the cause of a change."""
-from __future__ import annotations
-
 import json
 
 from native import block

@@ -1,6 +1,4 @@
 """Plans made by hand, as JSON and as files: what is read, and the order of their steps."""
-from __future__ import annotations
-
 import io
 import json
 import os

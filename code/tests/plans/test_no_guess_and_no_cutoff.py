@@ -1,6 +1,4 @@
 """A type is known by its row and not by a word in a name, and an answer does not depend on how many there are."""
-from __future__ import annotations
-
 import json
 import random
 import unittest

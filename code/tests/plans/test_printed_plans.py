@@ -1,6 +1,4 @@
 """-plan reads the text of a plan, as a log or a comment has it."""
-from __future__ import annotations
-
 import io
 import json
 import re

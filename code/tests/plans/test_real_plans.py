@@ -1,11 +1,9 @@
 """Plans of real stacks: what their files hold, the order of their steps, what is dangerous in them."""
-from __future__ import annotations
-
 import io
 import json
 import unittest
 import zipfile
-from typing import Any, Optional
+from typing import Any
 
 from support import RECORDED, drawn, planned_change
 
@@ -26,7 +24,7 @@ def config_of(text: str, **modules: str) -> PlannedConfig:
     return main.planned_configuration(main.load_config("", texts))
 
 
-def plan_of(changes: dict[str, str], recorded: Optional[dict[str, str]] = None, targets: str = "",
+def plan_of(changes: dict[str, str], recorded: dict[str, str] | None = None, targets: str = "",
             **values: Any) -> RealPlan:
     """Return a plan: {"aws_a.x": "delete, create"}, with what the state records: {"aws_b.y": "aws_a.x"}.
 

@@ -1,6 +1,4 @@
 """Plans and files in the shapes that public reports and repositories have."""
-from __future__ import annotations
-
 import json
 
 from native import Stacks, block

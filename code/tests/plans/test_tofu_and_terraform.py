@@ -1,6 +1,4 @@
 """Where OpenTofu and Terraform differ, and what their logs and providers really do."""
-from __future__ import annotations
-
 import json
 import unittest
 

@@ -1,6 +1,4 @@
 """A report, the panel, explain and why -destroy agree on what uses a resource."""
-from __future__ import annotations
-
 import json
 import random
 import re

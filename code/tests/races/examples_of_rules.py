@@ -3,7 +3,6 @@
 In each, the block "then" has to wait for the block "first", and does not. "${role.arn}" refers to the block named
 "role", whatever its type is. A dictionary is an inner block.
 """
-from __future__ import annotations
 
 
 def example(needed, needed_body, waiter, waiter_body, *others):

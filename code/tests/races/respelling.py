@@ -1,6 +1,4 @@
 """Writes an example of ``examples_of_rules`` in the ways in which people spell the same objects."""
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

@@ -1,6 +1,4 @@
 """review: which written names count as a dependency, and which blocks can exist together."""
-from __future__ import annotations
-
 import json
 from unittest import mock
 

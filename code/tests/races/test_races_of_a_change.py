@@ -1,6 +1,4 @@
 """A race needs both its steps, and the advice for a change is safe to follow."""
-from __future__ import annotations
-
 import main
 from native import block
 from tables import Specs, planned

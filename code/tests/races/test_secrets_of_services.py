@@ -1,6 +1,4 @@
 """A service of Google needs a secret at once only if the platform is told to read it."""
-from __future__ import annotations
-
 from native import Stacks, block
 
 SECRET = block("google_secret_manager_secret.s", 'secret_id = "s"') + block(

@@ -1,6 +1,4 @@
 """Guesses at what a resource should wait for: from the files for why, and with the log for timings."""
-from __future__ import annotations
-
 import json
 from unittest import mock
 

@@ -1,6 +1,4 @@
 """Two resources that manage one thing, and a key that is written twice."""
-from __future__ import annotations
-
 import json
 
 import main

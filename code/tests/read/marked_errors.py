@@ -1,6 +1,4 @@
 """Expects the only error of a file at the place that a "§" marks."""
-from __future__ import annotations
-
 import json
 
 from native import Stacks, block

@@ -1,6 +1,4 @@
 """A file means what it means to OpenTofu. Each value here is what OpenTofu 1.11.5 gives."""
-from __future__ import annotations
-
 import json
 
 from native import Stacks, block

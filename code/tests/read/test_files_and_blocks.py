@@ -1,6 +1,4 @@
 """Reading a directory: which files count, the JSON syntax, blocks and their names, overrides, and where errors point."""
-from __future__ import annotations
-
 import os
 import unittest
 from decimal import Decimal
@@ -40,7 +38,7 @@ class Numbers(unittest.TestCase):
     def test_both_spellings_read_the_same_numbers(self) -> None:
         texts = ["0", "-5", "1.50", "1e3", "2E-3", "123456789012345678901234567890"]
         lines = "\n".join(f"x{n} = {text}" for n, text in enumerate(texts))
-        body = main.read_native("locals {\n%s\n}" % lines, "x.tf")["locals"][0]
+        body = main.read_native(f"locals {{\n{lines}\n}}", "x.tf")["locals"][0]
         self.assertEqual(main.exact_json(f"[{', '.join(texts)}]"), list(body.values()))
 
     def test_more_than_4300_digits_are_read(self) -> None:

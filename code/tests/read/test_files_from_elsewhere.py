@@ -1,6 +1,4 @@
 """Files as editors, wrappers and other programs save them, and what leaves the program for others to read."""
-from __future__ import annotations
-
 import gzip
 import io
 import json

@@ -3,8 +3,6 @@
 One seed draws the tokens of an expression, and another what stands between them: the indentation,
 spaces and alignment that "tofu fmt" changes, and comments. The text of a string is never layout.
 """
-from __future__ import annotations
-
 import random
 import unittest
 

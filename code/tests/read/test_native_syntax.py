@@ -1,6 +1,4 @@
 """The native syntax as real files write it: where an expression ends, what it refers to, which names are no references."""
-from __future__ import annotations
-
 
 from native import Stacks, drawing, nodes, plain
 
@@ -22,7 +20,7 @@ class Expressions(Stacks):
                 ('provider::x::f(terraform_data.a.id)', "a")):
             with self.subTest(expression):
                 if "::" in expression:  # the real tool would want that provider
-                    found = main.references_in(main.template_tree("${%s}" % expression))
+                    found = main.references_in(main.template_tree(f"${{{expression}}}"))
                     self.assertEqual(["terraform_data.a"], [use.target for use in found])
                 else:
                     self.assertEqual(expected, self.uses(expression))

@@ -1,6 +1,4 @@
 """Syntax of the newer releases of Terraform and OpenTofu, and the edges that it makes."""
-from __future__ import annotations
-
 import json
 import os
 

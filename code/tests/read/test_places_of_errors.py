@@ -1,6 +1,4 @@
 """An error inside a long value is reported at its own line and column. A "§" marks that place."""
-from __future__ import annotations
-
 from native import Stacks, block
 from read.marked_errors import Marked
 

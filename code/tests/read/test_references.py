@@ -1,6 +1,4 @@
 """Templates and references: escapes, the steps of a traversal, undeclared names, and what `plan` computes itself."""
-from __future__ import annotations
-
 import unittest
 from typing import Any
 
@@ -27,7 +25,7 @@ class Templates(unittest.TestCase):
         for code in ('"}"', '{ a = "}" }', '"${"}"}"', 'f("\\"}")', "local.x /* } */", "[{}]", '"$${"'):
             with self.subTest(code):
                 self.assertEqual([("ref", code), ("lit", " "), ("ref", "local.x")],
-                                 main.template_parts("${%s} ${local.x}" % code))
+                                 main.template_parts(f"${{{code}}} ${{local.x}}"))
 
     def test_a_tilde_trims_white_space(self) -> None:
         self.assertEqual([("lit", "a "), ("trimming", "local.x")], main.template_parts("a ${~ local.x ~}"))
@@ -68,7 +66,7 @@ class WhatPlanComputes(unittest.TestCase):
     def test_everything_else(self) -> None:
         for code in ("upper(local.x)", "local.x + 1", "local.x ? 1 : 2", "[for x in local.l : x]", "local.x[*].y",
                      "local.x.*.y", "local.x[local.i]", "5", "true", "null", "-local.x", "!local.x", "local.x == 1"):
-            self.assertEqual((None,), main.parse_template("${%s}" % code), code)
+            self.assertEqual((None,), main.parse_template(f"${{{code}}}"), code)
         self.assertEqual((None,), main.parse_template("%{ if true }x%{ endif }"))
 
 

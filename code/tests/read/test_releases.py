@@ -1,6 +1,4 @@
 """Which versions a constraint allows."""
-from __future__ import annotations
-
 import math
 import unittest
 

@@ -1,6 +1,4 @@
 """Each typo is found where it is, and the message says what would be right. A "§" marks that place."""
-from __future__ import annotations
-
 import json
 
 from native import ROOT_MODULE, Committed, block

@@ -1,6 +1,4 @@
 """Leaves the files of a stack as an apply does that is killed in a step."""
-from __future__ import annotations
-
 from unittest import mock
 
 from native import block

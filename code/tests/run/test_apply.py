@@ -1,13 +1,11 @@
 """Applying: the log byte for byte, what a failure leaves, deposed objects, outputs, the files that stay behind."""
-from __future__ import annotations
-
 import contextlib
 import io
 import os
 import re
 import threading
 from hashlib import sha1
-from typing import Any, Optional
+from typing import Any
 from unittest import mock
 
 from features import needs_fork, needs_modes
@@ -64,7 +62,7 @@ class InDirectory(InStack):
         """Run a command in the directory."""
         return Ended(*super().run_main(*arguments))
 
-    def apply(self, stack: Optional[Stack] = None, *arguments: str, provider: Optional[LocalFile] = None) -> Ended:
+    def apply(self, stack: Stack | None = None, *arguments: str, provider: LocalFile | None = None) -> Ended:
         """Write a stack and apply it, with another local_file provider if there is one."""
         if stack is not None:
             write(self.directory, "main.tf.json", stack)
@@ -176,7 +174,7 @@ Destroy complete! Resources: 2 destroyed.
 class StillRunning(InDirectory):
     """Every ten seconds a running step is told of."""
 
-    def lines(self, verb: str, stack: Stack, prior: Optional[Stack] = None) -> list[str]:
+    def lines(self, verb: str, stack: Stack, prior: Stack | None = None) -> list[str]:
         """Return the log of a run whose step takes 20 seconds by its own clock and none by any other."""
         if prior is not None:
             self.apply(prior)

@@ -1,6 +1,4 @@
 """What the backups hold when a command finds the journal of a killed run."""
-from __future__ import annotations
-
 import json
 import os
 

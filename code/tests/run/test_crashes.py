@@ -2,8 +2,6 @@
 
 These specs fork their processes. test_processes.py has those that also run on Windows.
 """
-from __future__ import annotations
-
 import errno
 import json
 import os
@@ -44,7 +42,7 @@ class InDirectory(unittest.TestCase):
         """Write the configuration."""
         (self.directory / "main.tf.json").write_text(json.dumps(stack))
 
-    def started(self, *arguments: str, until: str, **options: Any) -> "subprocess.Popen[str]":
+    def started(self, *arguments: str, until: str, **options: Any) -> subprocess.Popen[str]:
         """Start minigraph and return once a line of its log holds the text; what it printed so far is in ``seen``."""
         process = crash.start(self.directory, *arguments, **options)
         self.addCleanup(self.end, process)
@@ -57,12 +55,12 @@ class InDirectory(unittest.TestCase):
             self.seen += piece
         return process
 
-    def end(self, process: "subprocess.Popen[str]") -> None:
+    def end(self, process: subprocess.Popen[str]) -> None:
         """End a process that a test has left running, and close its pipes."""
         process.kill()
         process.communicate()
 
-    def ended(self, process: "subprocess.Popen[str]") -> crash.Ended:
+    def ended(self, process: subprocess.Popen[str]) -> crash.Ended:
         """Return how the process ends. It must not wait for an OUTLASTING step."""
         started = time.perf_counter()
         stdout, stderr = process.communicate(timeout=PATIENCE)
@@ -550,7 +548,7 @@ def create_when_told(*given):
 main.TerraformData.create = create_when_told
 """
 
-    def holder(self, *options: str) -> "subprocess.Popen[str]":
+    def holder(self, *options: str) -> subprocess.Popen[str]:
         """Start an apply that holds the lock until it is told to go on."""
         self.write(DATA)
         self.go_on = self.directory / "go-on"

@@ -2,8 +2,6 @@
 
 A stack is applied with the bad value, looked at, mended, applied again and destroyed. The draws are seeded.
 """
-from __future__ import annotations
-
 import json
 import os
 import random

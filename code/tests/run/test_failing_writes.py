@@ -1,6 +1,4 @@
 """The state file is the old text or the new one, whichever write fails and whenever a signal comes."""
-from __future__ import annotations
-
 import errno
 import io
 import itertools

@@ -1,6 +1,4 @@
 """One file has many paths: relative, absolute and through links. The engine knows it under each."""
-from __future__ import annotations
-
 import os
 from unittest import mock
 

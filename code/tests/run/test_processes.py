@@ -1,6 +1,4 @@
 """Stories of the engine in real processes, on every system. CI also runs them with a Windows Python."""
-from __future__ import annotations
-
 import contextlib
 import json
 import os

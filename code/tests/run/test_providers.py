@@ -1,6 +1,4 @@
 """What creating, reading, changing, removing and recovering an object of each type does to the world around it."""
-from __future__ import annotations
-
 import base64
 import hashlib
 import json
@@ -12,7 +10,8 @@ import unicodedata
 import unittest
 from decimal import Decimal
 from pathlib import Path
-from typing import Any, Callable, Optional
+from typing import Any
+from collections.abc import Callable
 from unittest import mock
 
 import cases
@@ -64,7 +63,7 @@ class InDirectory(unittest.TestCase):
         """Return the attributes of a new object."""
         return PROVIDERS[type_name].create(self.planned(type_name, **body), self.runtime)
 
-    def file(self, filename: str = "o.txt", content: Optional[str] = "x", **body: Any) -> Attributes:
+    def file(self, filename: str = "o.txt", content: str | None = "x", **body: Any) -> Attributes:
         """Return the attributes of a new local_file."""
         return self.create("local_file", filename=filename, content=content, **body)
 
@@ -249,7 +248,7 @@ class FilePermissions(InDirectory):
 class FileReading(InDirectory):
     """A file is there while its bytes have the sha1 that is the id; nothing else is looked at."""
 
-    def read(self, attributes: Attributes) -> Optional[Attributes]:
+    def read(self, attributes: Attributes) -> Attributes | None:
         return PROVIDERS["local_file"].read(attributes, self.runtime)
 
     def test_an_untouched_file_is_returned_as_stored(self) -> None:
@@ -357,7 +356,7 @@ class FileRemoval(InDirectory):
 class Recovery(InDirectory):
     """After a create that was cut off: the object is whole, there in part, or absent."""
 
-    def recover(self, **body: Any) -> tuple[Optional[Attributes], bool]:
+    def recover(self, **body: Any) -> tuple[Attributes | None, bool]:
         planned = self.planned("local_file", filename="o.txt", **body)
         found = main.recovered_file(main.Instance("local_file", planned), self.runtime)
         return (found.attributes, not found.tainted) if found else (None, False)
@@ -627,7 +626,7 @@ class RecordedCases(InDirectory):
         self.assertEqual(found[0][0], case["error_summary"])
         self.assertIn(case["error_contains"], found[0][1] or found[0][0])
 
-    def check_attributes(self, expected: Optional[Attributes], found: Optional[Attributes]) -> None:
+    def check_attributes(self, expected: Attributes | None, found: Attributes | None) -> None:
         """Compare stored attributes; the dynamic ones are stored with their type."""
         if expected is None or found is None:
             return self.assertEqual(found, expected)

@@ -5,8 +5,6 @@ A long hunt, which cuts failures down:
     PYTHONPATH=code/tests python3 -m run.test_random_stacks --count 2000 [--seed S] [--keep DIR]
 """
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,6 +1,4 @@
 """What the next command makes of a journal, and of a lock that another one holds."""
-from __future__ import annotations
-
 import errno
 import itertools
 import json

@@ -1,6 +1,4 @@
 """What an apply does if git, an editor or a colleague puts another file in the place of its state."""
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,6 +1,4 @@
 """A saved plan applies what it showed, whatever has changed since."""
-from __future__ import annotations
-
 import os
 import shutil
 from unittest import mock

@@ -1,18 +1,16 @@
 """The walk: order, cap, overlap, failure and skip, stop. Nothing here sleeps: barriers and counters."""
-from __future__ import annotations
-
 import random
 import threading
 import time
 import unittest
-from typing import Any, Optional
+from typing import Any
 from unittest import mock
 
 from support import PATIENCE, allowed, deps
 
 import main
 
-Heard = list[tuple[str, Any, Optional[str]]]
+Heard = list[tuple[str, Any, str | None]]
 
 
 def failing(*names: str) -> Any:

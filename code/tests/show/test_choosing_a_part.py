@@ -1,6 +1,4 @@
 """-module-depth, -exclude and -direction in every format, and what a picture says that it does not know."""
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """The comment for a pull request is read at a glance."""
-from __future__ import annotations
-
 import re
 from unittest import mock
 

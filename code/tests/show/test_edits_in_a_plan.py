@@ -1,6 +1,4 @@
 """A plan shows the edit, hides no more than the secret, and its JSON is that of OpenTofu."""
-from __future__ import annotations
-
 import json
 import textwrap
 

@@ -1,6 +1,4 @@
 """What show -json, validate -json and the -json log print: the keys that programs read."""
-from __future__ import annotations
-
 import json
 import unittest
 from decimal import Decimal

@@ -1,6 +1,4 @@
 """The layout in columns, phase by phase and as a whole."""
-from __future__ import annotations
-
 import itertools
 import random
 import re

@@ -1,6 +1,4 @@
 """A comment never hides the worst behind a fold."""
-from __future__ import annotations
-
 import shutil
 
 from native import ROOT_MODULE, Committed, block

@@ -1,6 +1,4 @@
 """Which boxes the picture of a large graph has, and what can be done with them."""
-from __future__ import annotations
-
 import html
 import json
 import random

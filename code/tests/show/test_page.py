@@ -1,6 +1,4 @@
 """What the page holds. tools/front_ends/drive_page.py tries its script in a browser."""
-from __future__ import annotations
-
 import html
 import json
 import re

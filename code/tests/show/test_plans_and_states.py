@@ -1,19 +1,17 @@
 """What plan, show and output print for people: values, their changes, blocks, counts."""
-from __future__ import annotations
-
 import time
 import unittest
 from decimal import Decimal
 from types import SimpleNamespace
-from typing import Any, Optional
+from typing import Any
 
 from support import allowed, main
 
 from main import UNKNOWN, Change, Instance, Map, OutputChange, OutputValue, SetValue
 
 
-def change(address: str, verb: str, before: Optional[dict[str, Any]],
-           after: Optional[dict[str, Any]], **rest: Any) -> Change:
+def change(address: str, verb: str, before: dict[str, Any] | None,
+           after: dict[str, Any] | None, **rest: Any) -> Change:
     """Return a change of one object."""
     return Change(address, address.split(".")[0], verb, "", before, after, **rest)
 

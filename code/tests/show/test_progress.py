@@ -1,6 +1,4 @@
 """What an apply shows on a terminal, and how it ends when its output or its user stops it."""
-from __future__ import annotations
-
 import io
 import itertools
 import os

@@ -1,6 +1,4 @@
 """The report on a change is read in ten seconds, and its causes are those that force."""
-from __future__ import annotations
-
 import json
 import os
 import re

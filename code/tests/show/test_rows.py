@@ -1,6 +1,4 @@
 """In a terminal, a list is rows, and the most important row is first."""
-from __future__ import annotations
-
 import json
 import random
 import re

@@ -1,6 +1,4 @@
 """The tree of a forecast has every link, and neither edges nor notes push its rows away."""
-from __future__ import annotations
-
 import json
 import re
 from random import Random

@@ -1,6 +1,4 @@
 """A cache of modules, a tool that fills it, and a local library to fetch from."""
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,6 +1,4 @@
 """Writes repositories whose stacks read each other or have a declared order."""
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """A team states the order of its stacks, and the code is held against it."""
-from __future__ import annotations
-
 import itertools
 import json
 import random

@@ -2,8 +2,6 @@
 
 The lines that we read from it are those of "tofu get" 1.11 and "terraform get" 1.15.
 """
-from __future__ import annotations
-
 import http.server
 import json
 import os

@@ -1,6 +1,4 @@
 """A stack likely needs the one that makes what it asks for."""
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,6 +1,4 @@
 """The order of many stacks: which directories are applied on their own, what each needs, what is not known."""
-from __future__ import annotations
-
 import json
 import os
 import shutil

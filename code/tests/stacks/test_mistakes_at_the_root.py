@@ -1,6 +1,4 @@
 """A mistake at the root of a monorepo gets as true an answer as inside one stack."""
-from __future__ import annotations
-
 from native import ROOT_MODULE, Committed, block, plain
 from support import main, unwrapped
 

@@ -1,6 +1,4 @@
 """Environments have short names, -environment chooses one, and every path opens from where the command ran."""
-from __future__ import annotations
-
 import contextlib
 import io
 import json

@@ -1,6 +1,4 @@
 """A revision is exactly what git has, whatever the work tree and its settings do."""
-from __future__ import annotations
-
 import json
 import os
 import unittest

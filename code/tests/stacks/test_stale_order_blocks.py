@@ -1,6 +1,4 @@
 """Where an order block no longer fits the repository, the output says so."""
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,6 +1,4 @@
 """Which stack keeps the state that another one reads, and which directories are stacks at all."""
-from __future__ import annotations
-
 import json
 import re
 import shutil

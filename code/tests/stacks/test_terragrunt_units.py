@@ -1,6 +1,4 @@
 """What a unit of Terragrunt gives its module, and which other units it needs."""
-from __future__ import annotations
-
 import json
 import os
 import re

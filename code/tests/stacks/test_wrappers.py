@@ -1,6 +1,4 @@
 """The order that Terramate declares is followed, and that of another wrapper is not known."""
-from __future__ import annotations
-
 import json
 
 from native import Committed, block, plain

@@ -1,6 +1,4 @@
 """tools/type_table/write.py corrects the real table from a copy of this clone alone."""
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

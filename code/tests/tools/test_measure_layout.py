@@ -1,6 +1,4 @@
 """tools/front_ends/measure_layout.py, on drawings so small that the answer is known."""
-from __future__ import annotations
-
 import json
 import unittest
 from pathlib import Path

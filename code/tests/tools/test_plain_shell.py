@@ -1,6 +1,4 @@
 """No spec sees the settings of whoever runs it, or depends on the speed of their machine."""
-from __future__ import annotations
-
 import json
 import os
 import subprocess

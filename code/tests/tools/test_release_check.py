@@ -1,6 +1,4 @@
 """tools/spec_quality/release_check.py, on a tiny repository and with stand-ins for the program."""
-from __future__ import annotations
-
 import contextlib
 import io
 import unittest

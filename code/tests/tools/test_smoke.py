@@ -2,8 +2,6 @@
 
 A script with a fixed answer stands in for the tool, except in the last class.
 """
-from __future__ import annotations
-
 import os
 import shlex
 import shutil

@@ -1,6 +1,4 @@
 """A spec that runs in another process ends here as it ends there."""
-from __future__ import annotations
-
 import contextlib
 import io
 import os

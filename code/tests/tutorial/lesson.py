@@ -1,6 +1,4 @@
 """What the specs in this folder share: a directory to work in, readers of plans and logs, and sleeps that take no time."""
-from __future__ import annotations
-
 import contextlib
 import os
 import re
@@ -8,7 +6,8 @@ import shutil
 import sys
 import threading
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Any
+from collections.abc import Iterator
 from unittest import mock
 
 sys.path.append(str(Path(__file__).resolve().parent.parent))  # so that the specs also run from this folder

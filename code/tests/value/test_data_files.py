@@ -1,6 +1,4 @@
 """Stacks that are driven by data files: YAML as people write it, and where "not known" ends."""
-from __future__ import annotations
-
 import json
 import unittest
 from unittest import mock

@@ -1,6 +1,4 @@
 """The evaluator: what an expression is worth, where our knowledge ends, and what it may read."""
-from __future__ import annotations
-
 import os
 import random
 
@@ -88,7 +86,7 @@ class UnknownValues(Valued):
 
     def test_random_expressions_parse_and_end_in_a_value_or_a_clear_error(self):
         for seed in range(400):
-            tree = main.template_tree("${%s}" % random_expressions.expression(random.Random(seed)))
+            tree = main.template_tree(f"${{{random_expressions.expression(random.Random(seed))}}}")
             try:
                 main.Evaluator().compute(tree)
             except main.InvalidValue as error:

@@ -1,6 +1,4 @@
 """fileset() gives the real names, or says that it does not know. Each value is OpenTofu 1.11.5's."""
-from __future__ import annotations
-
 import json
 import os
 

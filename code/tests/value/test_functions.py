@@ -1,6 +1,4 @@
 """The functions, refusals included. Results but "open" are those of OpenTofu 1.11.5."""
-from __future__ import annotations
-
 import json
 
 from tables import Values

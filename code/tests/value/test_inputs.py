@@ -1,6 +1,4 @@
 """Where the variables of a root module come from, and which values are refused."""
-from __future__ import annotations
-
 import os
 import re
 

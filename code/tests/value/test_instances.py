@@ -1,6 +1,4 @@
 """What will really run: the instances of blocks, and the inputs that decide them."""
-from __future__ import annotations
-
 import json
 import os
 

@@ -1,6 +1,4 @@
 """Each limit on values holds exactly. The limits are lowered here, so that the specs are quick."""
-from __future__ import annotations
-
 import os
 from unittest import mock
 

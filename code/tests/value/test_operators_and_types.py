@@ -1,6 +1,4 @@
 """Operators, conversions and loops. Results but "open" are those of OpenTofu 1.11.5."""
-from __future__ import annotations
-
 from native import block
 from tables import Values
 

@@ -1,6 +1,4 @@
 """A marked secret is planted in every place that values come from, and no question prints it."""
-from __future__ import annotations
-
 import random
 
 import main

@@ -1,6 +1,4 @@
 """The way back from a value to where it is written, as `why` and `review` tell it."""
-from __future__ import annotations
-
 import json
 
 from native import block

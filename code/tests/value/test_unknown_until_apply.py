@@ -1,6 +1,4 @@
 """A count or for_each that cannot be determined until apply: where the unknown comes from, and what helps."""
-from __future__ import annotations
-
 import json
 
 from native import Stacks

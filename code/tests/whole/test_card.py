@@ -1,6 +1,4 @@
 """What minigraph was ordered as, point by point. No figure is worth giving one of these up."""
-from __future__ import annotations
-
 import ast
 import shutil
 import subprocess

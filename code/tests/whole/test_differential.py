@@ -1,12 +1,10 @@
 """A few random stacks, the same in minigraph and in the real tool (longer hunts: differential.py)."""
 
-from __future__ import annotations
-
 import os
 import random
 import unittest
 from concurrent.futures import ProcessPoolExecutor
-from typing import Iterator
+from collections.abc import Iterator
 
 import cases
 import comparing

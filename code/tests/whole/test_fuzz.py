@@ -1,6 +1,4 @@
 """Damaged files: a clear error or a correct result, no traceback, and nothing changed where the input is refused."""
-from __future__ import annotations
-
 import random
 import unittest
 from unittest import mock

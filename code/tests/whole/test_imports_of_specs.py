@@ -1,6 +1,4 @@
 """What several files need stands in a module of its own: an imported class of specs would run twice."""
-from __future__ import annotations
-
 import ast
 import unittest
 

@@ -1,6 +1,4 @@
 """How main.py is laid out: its header, the direction of use, what it imports, what it says of itself."""
-from __future__ import annotations
-
 import ast
 import gc
 import io
@@ -10,7 +8,7 @@ import shutil
 import subprocess
 import sys
 import unittest
-from typing import Iterator
+from collections.abc import Iterator
 from unittest import mock
 
 from documents.source_page import COPY, PAGE

@@ -1,7 +1,5 @@
 """The recorded cases of the real engine, each as one sub-test (see case_*.py for the rules of comparison)."""
 
-from __future__ import annotations
-
 import unittest
 from concurrent.futures import ProcessPoolExecutor
 

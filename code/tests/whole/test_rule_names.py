@@ -1,6 +1,4 @@
 """A misspelled name of a rule would get the default row in silence, so no such name is written."""
-from __future__ import annotations
-
 import ast
 import unittest
 

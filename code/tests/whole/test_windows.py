@@ -1,6 +1,4 @@
 """The commands give the same answers on Windows. windows.py imitates it."""
-from __future__ import annotations
-
 import io
 import json
 import os

@@ -2,15 +2,13 @@
 
 Stacks hold ``terraform_data`` only and refer to each other by ``id``, whose length does not grow along a chain.
 """
-from __future__ import annotations
-
 import argparse
 import functools
 import itertools
 import subprocess
 import tempfile
 from pathlib import Path
-from typing import Callable, Optional, Sequence
+from collections.abc import Callable, Sequence
 
 from benchmarks.measuring import CODE, GROWTH, Cost, measure, medians, minigraph_command, real_tool, terraform_command
 from benchmarks.shapes import write_stack
@@ -52,7 +50,7 @@ def bench_commands(options: argparse.Namespace) -> list[str]:
     return missed
 
 
-def real_costs(tool: Optional[str], shape: str, size: int, options: argparse.Namespace) -> dict[str, Cost]:
+def real_costs(tool: str | None, shape: str, size: int, options: argparse.Namespace) -> dict[str, Cost]:
     """Return what the real tool takes on the same stack, or nothing where it is absent or the stack too big."""
     if tool is None or size > options.terraform_limit:
         return {}

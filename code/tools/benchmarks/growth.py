@@ -1,11 +1,10 @@
 """Measures stacks whose shape invites work for each pair of blocks, at two sizes."""
-from __future__ import annotations
-
 import argparse
 import json
 import tempfile
 from pathlib import Path
-from typing import Callable, NamedTuple, Sequence
+from typing import NamedTuple
+from collections.abc import Callable, Sequence
 
 from benchmarks.measuring import Cost, commit_all, measure, minigraph_command, two_sizes
 from benchmarks.tables import print_table

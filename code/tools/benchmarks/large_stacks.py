@@ -1,6 +1,4 @@
 """Measures how the check of one stack grows with its instances, blocks, modules and values."""
-from __future__ import annotations
-
 import argparse
 import itertools
 import json

@@ -1,12 +1,11 @@
 """Measures how the layout of a picture grows with its boxes."""
-from __future__ import annotations
-
 import argparse
 import functools
 import itertools
 import statistics
 import time
-from typing import Any, Callable, Iterator
+from typing import Any
+from collections.abc import Callable, Iterator
 
 from benchmarks.measuring import two_sizes
 from benchmarks.shapes import SHAPES

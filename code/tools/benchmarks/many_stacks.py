@@ -1,6 +1,4 @@
 """Measures how order and the check grow with the number of stacks and files in a repository."""
-from __future__ import annotations
-
 import argparse
 import tempfile
 from pathlib import Path

@@ -1,6 +1,4 @@
 """Runs minigraph and the real tool as whole processes, and measures what they take."""
-from __future__ import annotations
-
 import argparse
 import functools
 import os
@@ -11,7 +9,8 @@ import sys
 import tempfile
 import time
 from pathlib import Path
-from typing import NamedTuple, Optional, Sequence
+from typing import NamedTuple
+from collections.abc import Sequence
 
 from runner import CODE
 
@@ -53,7 +52,7 @@ def measure(command: Sequence[str], directory: Path, allowed: tuple[int, ...] = 
     return Cost(seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / unit)
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def installed(source: Path) -> tempfile.TemporaryDirectory[str]:
     """Return a directory that holds the program as pip leaves it: as a module, with its bytecode."""
     holder = tempfile.TemporaryDirectory(prefix="minigraph-bench-")
@@ -76,7 +75,7 @@ def terraform_command(tool: str, directory: Path, name: str) -> list[str]:
     return [tool, f"-chdir={directory}", word, *flags.get(word, ["-no-color"])]
 
 
-def real_tool(options: argparse.Namespace) -> Optional[str]:
+def real_tool(options: argparse.Namespace) -> str | None:
     """Return the real tool, if there is one and it is wanted."""
     return None if options.no_terraform else shutil.which("tofu") or shutil.which("terraform")
 

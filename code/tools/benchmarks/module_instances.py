@@ -2,14 +2,11 @@
 
 Each service has ten instances, five of them in a nested module. Each front reads one of the backs.
 """
-from __future__ import annotations
-
 import argparse
 import functools
 import json
 import tempfile
 from pathlib import Path
-from typing import Optional
 
 from benchmarks.measuring import GROWTH, Cost, measure, medians, minigraph_command, real_tool, terraform_command
 from benchmarks.tables import HEADER, print_table, row
@@ -67,7 +64,7 @@ resource "terraform_data" "host" { input = var.table[var.name] }
 MODULE_STACKS = {"in modules": (MODULE_FILES, 20), "of a module with a large map": (LARGE_MAP_FILES, 1)}
 
 
-def run_modules(stack: str, size: int, tool: Optional[str] = None) -> dict[str, Cost]:
+def run_modules(stack: str, size: int, tool: str | None = None) -> dict[str, Cost]:
     """Return what one run of the commands takes on so many instances, with minigraph or with a real tool."""
     line = functools.partial(terraform_command, tool) if tool else minigraph_command
     files, for_one_name = MODULE_STACKS[stack]

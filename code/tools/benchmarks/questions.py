@@ -1,6 +1,4 @@
 """Times the questions about one stack, its plan and its log."""
-from __future__ import annotations
-
 import argparse
 import json
 import tempfile

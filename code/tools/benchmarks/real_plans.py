@@ -1,6 +1,4 @@
 """Measures how the check grows with the number of real plans that it is given."""
-from __future__ import annotations
-
 import argparse
 import re
 import tempfile

@@ -2,13 +2,12 @@
 
     diamond_ladder(4)  ->  {"r0": set(), "r1": {"r0"}, "r2": {"r0"}, "r3": {"r1", "r2"}}
 """
-from __future__ import annotations
-
 import json
 import os
 import random
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any
+from collections.abc import Callable
 
 Deps = dict[str, set[str]]
 

@@ -1,6 +1,4 @@
 """Times the start of the program, installed and as a script."""
-from __future__ import annotations
-
 import argparse
 import shutil
 import sys

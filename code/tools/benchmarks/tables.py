@@ -1,7 +1,5 @@
 """Prints the costs of commands as tables."""
-from __future__ import annotations
-
-from typing import Optional, Sequence
+from collections.abc import Sequence
 
 from benchmarks.measuring import Cost
 
@@ -22,7 +20,7 @@ def cells(cost: Cost) -> tuple[str, str, str]:
     return f"{cost.seconds:.2f}", f"{cost.processor:.2f}", f"{cost.mebibytes:.0f}"
 
 
-def row(name: str, ours: Cost, before: Optional[Cost], theirs: Optional[Cost]) -> tuple[str, ...]:
+def row(name: str, ours: Cost, before: Cost | None, theirs: Cost | None) -> tuple[str, ...]:
     """Return one line of the table."""
     return (name, *cells(ours),
             f"{ours.seconds / before.seconds:.1f}" if before else "-",

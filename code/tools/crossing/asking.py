@@ -1,6 +1,4 @@
 """What the laws share: a baseline in another place, and a command that may crash."""
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import io

@@ -8,8 +8,6 @@ one, which says what it demands, and to which inputs it does not apply. A WORD c
 that have it in their path. What is drawn for a baseline depends only on its name and the seed, and
 so does whether it is in a sample.
 """
-from __future__ import annotations
-
 import argparse
 import gc
 import subprocess

@@ -1,6 +1,4 @@
 """No read-only command ends in a traceback: in any format, environment or workspace, from any stack."""
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

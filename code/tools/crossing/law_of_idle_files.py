@@ -1,6 +1,4 @@
 """A committed tfvars file that sets only an unrelated variable never makes a verdict milder."""
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random

@@ -1,6 +1,4 @@
 """The verdict and the fingerprints of a change are the same in each job that checks it."""
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random

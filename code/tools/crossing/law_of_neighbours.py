@@ -1,6 +1,4 @@
 """A change gets no milder verdict beside an unrelated change, whichever folder sorts first."""
-from __future__ import annotations
-
 import functools
 import re
 from collections.abc import Iterator
@@ -20,7 +18,7 @@ def traits_of(case: Case) -> set[str]:
     return {provider or option for text in case.files.values() for provider, option in TRAITS.findall(text)}
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def passing_cases() -> dict[str, tuple[Case, set[str]]]:
     """Return the baselines that can be a neighbour, each with its traits."""
     cases = {str(path.relative_to(FOLDER)): parse_case(path.read_text(encoding="utf-8")) for path in case_paths()}

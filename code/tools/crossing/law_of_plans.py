@@ -3,8 +3,6 @@
 The plans are made from the forecast, in the form of "show -json". A loss stays a failure if the plan
 shows it. One that a plan lacks may become a risk, since the plan is evidence against the forecast.
 """
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator

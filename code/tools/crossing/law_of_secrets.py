@@ -2,8 +2,6 @@
 
 The law needs a root module with code in both revisions. Terragrunt's units have specs of their own.
 """
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

@@ -1,6 +1,4 @@
 """Respelling a command in a pipeline changes no verdict."""
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from random import Random

@@ -1,6 +1,4 @@
 """What the specs of the HTML graph share: headless Chromium, and a page that may load nothing."""
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

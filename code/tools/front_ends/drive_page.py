@@ -1,7 +1,5 @@
 #!/usr/bin/env python3
 """Drive the page of "graph -format=html" in headless Chromium. It needs chromium on PATH and the package playwright."""
-from __future__ import annotations
-
 import json
 import sys
 import unittest

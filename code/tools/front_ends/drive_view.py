@@ -1,7 +1,5 @@
 #!/usr/bin/env python3
 """Check in headless Chromium that the HTML graph puts a loss first, keeps its view, and works on a phone."""
-from __future__ import annotations
-
 import shutil
 import subprocess
 import unittest

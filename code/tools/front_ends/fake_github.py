@@ -1,6 +1,4 @@
 """A stand-in for GitHub on loopback: one private repository, and the comments of pull request 7."""
-from __future__ import annotations
-
 import base64
 import json
 import os

@@ -4,8 +4,6 @@
 Without inputs it draws the public repositories of layout_inputs.tsv, which were chosen before any of them was drawn.
 It needs dot and uses no network. The exit code is 1 if a limit is passed, and 2 if something cannot be measured.
 """
-from __future__ import annotations
-
 import argparse
 import csv
 import json
@@ -17,7 +15,8 @@ import subprocess
 import sys
 from collections import defaultdict
 from pathlib import Path
-from typing import Iterable, Iterator, NamedTuple, Optional, Sequence
+from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Sequence
 from xml.etree import ElementTree
 
 import workshop  # noqa: F401
@@ -107,7 +106,7 @@ class Row(NamedTuple):
     boxes: int
     edges: int
     ours: Measures
-    dots: Optional[Measures]  # dot gives up on some graphs
+    dots: Measures | None  # dot gives up on some graphs
 
 
 def curve(hull: Sequence[complex]) -> Iterator[complex]:
@@ -186,10 +185,10 @@ def dot_source(picture: Picture) -> str:
     """Return the same boxes, frames and edges in the DOT language."""
     frames = sorted(picture.frames, key=Box.area)
 
-    def innermost(box: Box, first: int = 0) -> Optional[int]:
+    def innermost(box: Box, first: int = 0) -> int | None:
         return next((number for number in range(first, len(frames)) if frames[number].holds(box)), None)
 
-    inside: dict[Optional[int], list[str]] = defaultdict(list)
+    inside: dict[int | None, list[str]] = defaultdict(list)
     for number, box in enumerate(picture.boxes):
         # We stretch a box to the width of its column. dot gets it only as wide as its text needs.
         width = min(box.right - box.left, max(map(len, box.label.split("\n"))) * LETTER + BESIDE_TEXT)
@@ -416,7 +415,7 @@ def drawings(program: Path, name: str, source: Path) -> Iterator[tuple[str, str]
         yield f"{name}.expanded", expanded.stdout
 
 
-def compared(name: str, svg: str, keep: Optional[Path]) -> Row:
+def compared(name: str, svg: str, keep: Path | None) -> Row:
     """Return the measures of our picture and of dot's, and write both if there is a directory to keep them in."""
     ours, dots, files = read_svg(svg), None, {"ours": svg}
     try:
@@ -431,7 +430,7 @@ def compared(name: str, svg: str, keep: Optional[Path]) -> Row:
     return Row(name, sum(not box.junction for box in ours.boxes), len(ours.edges), measured(ours), dots)
 
 
-def total(measures: Iterable[Optional[Measures]]) -> Measures:
+def total(measures: Iterable[Measures | None]) -> Measures:
     """Return the sums of the measures that there are."""
     return Measures(*map(sum, zip(*filter(None, measures))))
 

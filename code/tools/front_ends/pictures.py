@@ -5,8 +5,6 @@ It needs chromium, an emoji font, playwright and markdown-it-py.
 
 Each picture holds a hash of the answer that it shows, so --check can name those that are out of date, without a browser.
 """
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil
@@ -16,7 +14,8 @@ import sys
 import tempfile
 import zlib
 from pathlib import Path
-from typing import NamedTuple, Sequence
+from typing import NamedTuple
+from collections.abc import Sequence
 
 import workshop  # noqa: F401
 from runner import CODE

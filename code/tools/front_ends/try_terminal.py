@@ -3,8 +3,6 @@
 
 The lines that set the completion up are those of outputs/docs/install.md.
 """
-from __future__ import annotations
-
 import os
 import pty
 import re

@@ -9,8 +9,6 @@ GitLab's job compares a merged results pipeline or a merge train with the curren
 that a merge request is not blamed for other people's changes. The jobs without plans also pass in a
 repository that has no Terraform code yet.
 """
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,6 +1,4 @@
 """Commits the revisions of a draw, and lets the real tools apply them."""
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -2,8 +2,6 @@
 
 A commit makes one or two choices differently, so whatever can be drawn can also be edited.
 """
-from __future__ import annotations
-
 import os
 from collections import Counter, defaultdict
 from pathlib import Path

@@ -1,6 +1,4 @@
 """Draws one revision of a repository: its stacks, their environments, and the runs to make."""
-from __future__ import annotations
-
 import os
 
 from choices import FOCUS, Draw, Run, block

@@ -1,6 +1,4 @@
 """Follows the advice of the check: it pastes what is offered, and asks again."""
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path

@@ -1,6 +1,4 @@
 """Compares the answer of the check with what the real tools did."""
-from __future__ import annotations
-
 import json
 import re
 from typing import Any, NamedTuple

@@ -13,8 +13,6 @@
 It prints each broken law and the totals, and the exit status is 1 if there is one. A pass that law 3
 turns into a stop is only counted. With --get, law 5 also takes the downloads away, which needs tofu.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import io

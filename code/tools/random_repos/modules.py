@@ -1,6 +1,4 @@
 """Draws modules: their resources, their calls, and the many ways in which a value gets there."""
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass, field
 

@@ -1,6 +1,4 @@
 """Lets the real tools plan a drawn commit, as CI does before anything of it is applied."""
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 A draw writes each block from the first column, with one argument on a line, so text is enough to
 find those. What is inside an expression is found in its syntax tree.
 """
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Iterator

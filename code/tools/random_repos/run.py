@@ -27,8 +27,6 @@ Consecutive seeds go through the topics of topics.py in turn, and the default is
 MG is the command to check, if that is not code/main.py. With KEEP=DIRECTORY, each draw gets a
 line, and stays there for --again. Draws hold absolute paths, so they cannot be moved.
 """
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -13,8 +13,6 @@ those. One round of pasting has to turn it green. Then it goes on in three ways:
 The first two have to be stopped, and the third must pass. It prints each fault and the totals, and the
 exit status is 1 if there is one.
 """
-from __future__ import annotations
-
 import argparse
 import os
 import re

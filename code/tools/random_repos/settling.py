@@ -1,6 +1,4 @@
 """Hands the real plans of a draw to the check, whole and spoiled, and judges its verdicts."""
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable, Iterator

@@ -1,6 +1,4 @@
 """Draws two stacks in which each object has a cell of a table, so that an edit of a cell is known to lose it."""
-from __future__ import annotations
-
 from itertools import product
 from random import Random
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A draw has at most one topic. Its last stack then gets a resource called "focus", which depends
 on that situation, and most commits edit something that leads there.
 """
-from __future__ import annotations
-
 from typing import NamedTuple
 
 PLAIN, OWN_FILES, UNITS = ("plain",), ("own files",), ("terragrunt",)

@@ -1,6 +1,4 @@
 """Draws the units of Terragrunt, and the ways in which an input gets to them."""
-from __future__ import annotations
-
 import os
 import re
 

@@ -1,6 +1,4 @@
 """Draws the variables that CI sets, so that a commit can add, rename or retire them."""
-from __future__ import annotations
-
 from choices import FOCUS, Choices, Run, block
 
 USES = ("@", '@ != "dev"', '@ == "prod"', "false", '"dev"', 'length(@) > 3', '@ == "dev" ? "dev" : "other"')

@@ -1,6 +1,4 @@
 """Take a scenario through minigraph and the real tool, and say where the two part."""
-from __future__ import annotations
-
 import json
 import os
 import re

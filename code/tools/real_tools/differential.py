@@ -57,8 +57,6 @@ In both, an output that the plan knew wholly keeps its planned value if the appl
 a saved plan does not keep the outputs of child modules. count, for_each and enabled keep their planned instances.
 """
 
-from __future__ import annotations
-
 import argparse
 import functools
 import random

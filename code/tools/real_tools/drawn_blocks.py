@@ -3,10 +3,9 @@
 A reference points at a block, and gets its text only when the files are written.
 So it follows a new name or a new ``count``, and becomes a literal once its block is out of sight.
 """
-from __future__ import annotations
-
 from dataclasses import dataclass, field
-from typing import Iterator, NamedTuple, Optional, Union
+from typing import NamedTuple
+from collections.abc import Iterator
 
 
 class Reference(NamedTuple):
@@ -24,7 +23,7 @@ class OwnKey(NamedTuple):
     attribute: str  # It is "key" or "value".
 
 
-Expression = list[Union[str, Reference, OwnKey]]
+Expression = list[str | Reference | OwnKey]
 
 
 class Repeat(NamedTuple):
@@ -54,7 +53,7 @@ class Block:
     depends_on: list[Reference] = field(default_factory=list)
     triggered_by: list[Reference] = field(default_factory=list)
     conditions: dict[str, Expression] = field(default_factory=dict)
-    called: Optional[Module] = None
+    called: Module | None = None
 
     @property
     def address(self) -> str:

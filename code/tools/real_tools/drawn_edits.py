@@ -1,8 +1,6 @@
 """Edit a drawn stack as people do, and take it through a sequence of commands."""
-from __future__ import annotations
-
 import random
-from typing import Sequence
+from collections.abc import Sequence
 
 from drawn_blocks import SINGLE, Block, Module, Repeat
 from drawn_files import written_and_read

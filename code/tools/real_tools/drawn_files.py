@@ -2,8 +2,6 @@
 
 Each read waits for the writes. Otherwise its result would depend on which step is faster.
 """
-from __future__ import annotations
-
 import random
 
 from drawn_blocks import braced

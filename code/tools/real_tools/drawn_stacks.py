@@ -1,8 +1,6 @@
 """Draw a stack with variables, instances and modules. ``drawn_edits.py`` changes it."""
-from __future__ import annotations
-
 import random
-from typing import Sequence
+from collections.abc import Sequence
 
 from drawn_blocks import Block, Expression, Module, Reference, module_text
 from drawn_values import LITERALS, SECRET, TYPES, Values

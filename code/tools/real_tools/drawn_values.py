@@ -2,8 +2,6 @@
 
 Ids differ from run to run, so only values of the kind "any" hold them, and no function works on those.
 """
-from __future__ import annotations
-
 import random
 import re
 

@@ -8,8 +8,6 @@ well. Exits with 1 otherwise. Needs tofu or terraform on the PATH, and the provi
 No clock decides a race. A run first takes the step that should come last, with -target, so the real
 tool does before it only what the edges demand. Without the right edge, it always fails.
 """
-from __future__ import annotations
-
 import argparse
 import json
 import re

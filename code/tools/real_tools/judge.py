@@ -5,8 +5,6 @@
 The kinds are expressions, arguments, instances, plans, handovers, constraints and filesets.
 Without any, a few of each run, as in CI.
 """
-from __future__ import annotations
-
 import argparse
 import base64
 import json
@@ -17,7 +15,8 @@ import sys
 import tempfile
 from collections import Counter
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Any
+from collections.abc import Iterator
 
 import random_expressions
 import random_filesets

@@ -1,10 +1,9 @@
 """Draw JSON stacks of terraform_data with plain references, and take them through edits."""
-from __future__ import annotations
-
 import copy
 import random
 import re
-from typing import Any, Callable
+from typing import Any
+from collections.abc import Callable
 
 from scenarios import Config, Move
 

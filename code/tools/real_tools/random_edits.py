@@ -5,8 +5,6 @@ with 1 unless every forecast has the addresses and actions of its plan, and is s
 forecast, the text and the saved plan also have to agree in their steps, edges, loops and causes.
 After a loop, we follow the advice, and the real tool has to make a plan.
 """
-from __future__ import annotations
-
 import argparse
 import difflib
 import json

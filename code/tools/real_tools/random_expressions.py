@@ -1,6 +1,4 @@
 """Seeded random expressions. Most are well typed; some are wrong on purpose, and some hold an unknown value."""
-from __future__ import annotations
-
 import random
 import re
 

@@ -1,6 +1,4 @@
 """Draws calls of fileset() for judge.py, and has the tree in which they search."""
-from __future__ import annotations
-
 import json
 from random import Random
 

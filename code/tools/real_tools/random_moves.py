@@ -4,8 +4,6 @@ The moves may chain, nest, and lead onto objects that exist. Needs tofu or terra
 no provider. Exits with 1 if a forecast differs from its plan. Draws that the real tool refuses, or
 plans differently from one run to the next, do not count.
 """
-from __future__ import annotations
-
 import argparse
 import json
 import shutil

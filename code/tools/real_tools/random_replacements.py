@@ -5,8 +5,6 @@ applies each stack, and plans the replacement of one or two instances. minigraph
 Exits with 1 if a forecast misses a replacement, leaves out another change, or is sure of something
 that the plan does not do. Uncertain forecasts are counted apart, and so are stacks without a plan.
 """
-from __future__ import annotations
-
 import argparse
 import io
 import json

@@ -1,6 +1,4 @@
 """Seeded random stacks of terraform_data with nested modules, count and for_each, which need no provider."""
-from __future__ import annotations
-
 import random
 
 REPEATS = ["", "", "", "count = 2", "count = var.n", "count = var.n > 1 ? 1 : 0", 'for_each = toset(["a", "b"])',

@@ -1,6 +1,4 @@
 """Asks minigraph about one edit by its three routes: the forecast, the text and the saved plan."""
-from __future__ import annotations
-
 import io
 import json
 import re

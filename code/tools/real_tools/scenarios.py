@@ -1,11 +1,10 @@
 """Hold a sequence of configurations and commands, and write it to disk."""
-from __future__ import annotations
-
 import json
 import shlex
 import tempfile
 from pathlib import Path
-from typing import Any, Mapping, NamedTuple, Optional
+from typing import Any, NamedTuple
+from collections.abc import Mapping
 
 Config = dict[str, Any]
 
@@ -44,7 +43,7 @@ def put_files(directory: Path, files: Mapping[str, str]) -> None:
         (directory / name).write_text(text, encoding="utf-8")
 
 
-def write_reproduction(scenario: list[Move], found: list[str], seed: int, keep: Optional[str]) -> str:
+def write_reproduction(scenario: list[Move], found: list[str], seed: int, keep: str | None) -> str:
     """Write a scenario with a script that runs it in either tool; return its directory."""
     place = Path(keep or tempfile.mkdtemp(prefix="reproduction-"), f"seed-{seed}")
     lines = ["#!/bin/sh", "# sh run.sh tofu    or    sh run.sh 'python3 .../code/main.py'", "rm -rf work; mkdir work; cd work"]

@@ -1,10 +1,9 @@
 """Cut a scenario down to the least that still shows a difference."""
-from __future__ import annotations
-
 import copy
 import re
 import time
-from typing import Any, Callable, Iterator
+from typing import Any
+from collections.abc import Callable, Iterator
 
 from scenarios import Config, Move
 

@@ -12,8 +12,6 @@ Each story ends with minigraph's apply or destroy, after which these have to hol
 
 Exits with 1 otherwise. Needs git and tofu or terraform on the PATH, and the providers local and time.
 """
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -1,13 +1,12 @@
 """Compare scenarios from public bug reports."""
 
-from __future__ import annotations
-
 import signal
 import sys
 import tempfile
 import time
 from pathlib import Path
-from typing import Any, Callable
+from typing import Any
+from collections.abc import Callable
 
 from case_facts import (
     SUMMARY,

@@ -1,7 +1,5 @@
 """List where minigraph differs from the recorded cases on purpose, and why."""
 
-from __future__ import annotations
-
 from case_tools import Facts
 
 # Where minigraph differs on purpose: (kind, name, step) -> facts that replace the recorded ones.

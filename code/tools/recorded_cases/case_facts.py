@@ -1,12 +1,11 @@
 """Read facts from drawings, logs, plans and states."""
 
-from __future__ import annotations
-
 import json
 import re
 from decimal import Decimal, InvalidOperation
 from pathlib import Path
-from typing import Any, Iterable, Iterator, Optional
+from typing import Any
+from collections.abc import Iterable, Iterator
 
 from case_tools import Deps, Edge, Event, Facts
 
@@ -36,7 +35,7 @@ def read_dot(text: str) -> Deps:
     return graph
 
 
-def plain_name(name: Optional[str]) -> str:
+def plain_name(name: str | None) -> str:
     """Return a DOT name unquoted and without "[root] "."""
     text = re.sub(r"\\(.)", r"\1", name or "")
     return text[7:] if text.startswith("[root] ") else text
@@ -90,7 +89,7 @@ def reduced(graph: Deps) -> set[Edge]:
     }
 
 
-def find_loop(graph: Deps) -> Optional[str]:
+def find_loop(graph: Deps) -> str | None:
     """Return a node that needs itself, or None."""
     whole = closure(graph)
     return next((name for name in sorted(graph) if name in whole[name]), None)
@@ -165,7 +164,7 @@ def read_events(log: str, left_behind: dict[str, set[str]]) -> list[Event]:
 
 
 def event_of(
-    address: str, key: Optional[str], what: str, left_behind: dict[str, set[str]], before: list[Event]
+    address: str, key: str | None, what: str, left_behind: dict[str, set[str]], before: list[Event]
 ) -> Event:
     """Return the event of one log line; a destruction ends the oldest one of its address still running."""
     if what in ("Creating", "Modifying", "Reading"):

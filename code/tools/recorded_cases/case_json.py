@@ -1,10 +1,8 @@
 """Compare how one JSON configuration is accepted, refused and stored."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
-from typing import Any, Optional
+from typing import Any
 
 from case_facts import (
     plain,
@@ -61,7 +59,7 @@ def names_place(err: str, file: str, line: object) -> bool:
 
 
 def check_cycles(
-    cycles: Optional[list[list[str]]], err: str, loops: Optional[list[list[str]]] = None
+    cycles: list[list[str]] | None, err: str, loops: list[list[str]] | None = None
 ) -> list[str]:
     """Return where the reported loops are not those of the configuration.
 

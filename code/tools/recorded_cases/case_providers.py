@@ -1,11 +1,9 @@
 """Compare one resource with the real provider: what is stored, or when and why it is refused."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path
-from typing import Any, Optional
+from typing import Any
 
 from case_facts import (
     SUMMARY,
@@ -84,7 +82,7 @@ def check_provider(tool: Any, case: Case, directory: str) -> list[str]:
     return found
 
 
-def only_validated(tool: Any, directory: str) -> tuple[Optional[str], Outcome]:
+def only_validated(tool: Any, directory: str) -> tuple[str | None, Outcome]:
     """Return the outcome of validate as ``first_refusal`` does."""
     outcome = tool.run(directory, "validate", "-no-color")
     return ("validate" if outcome.status else None), outcome
@@ -99,7 +97,7 @@ def dump_json(value: Any) -> str:
     return str(value) if isinstance(value, Number) else json.dumps(value)
 
 
-def check_provider_error(case: Case, directory: str, stage: Optional[str], outcome: Outcome) -> list[str]:
+def check_provider_error(case: Case, directory: str, stage: str | None, outcome: Outcome) -> list[str]:
     """Return where an error is missing, late, without a place, or has another cause."""
     if stage is None:
         return [f"accepted, the real provider says {case['error_summary']} at {case['phase']}"]

@@ -1,12 +1,11 @@
 """Compare cases that take several configurations through one directory."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess
 from pathlib import Path
-from typing import Any, Callable, Optional
+from typing import Any
+from collections.abc import Callable
 
 from case_differences import ON_PURPOSE
 from case_facts import (
@@ -291,7 +290,7 @@ def configured(directory: str) -> set[str]:
     return {f"{kind}.{name}" for kind, bodies in document.get("resource", {}).items() for name in bodies}
 
 
-def first_match(pattern: "re.Pattern[str]", text: str) -> Optional[str]:
+def first_match(pattern: re.Pattern[str], text: str) -> str | None:
     """Return the first match of a pattern in a text."""
     found = pattern.search(text)
     return found.group(1) if found else None

@@ -1,12 +1,11 @@
 """What the kinds of recorded cases share: their files, their stages, and errors in one line."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re
 from pathlib import Path
-from typing import Any, Mapping, Optional
+from typing import Any
+from collections.abc import Mapping
 
 import workshop  # noqa: F401
 from runner import CODE, Outcome
@@ -21,7 +20,7 @@ Event = tuple[str, str]  # (step, "start" or "end")
 Deps = dict[str, set[str]]
 
 
-def write_files(directory: str, files: dict[str, Any], names: Optional[dict[str, str]] = None) -> None:
+def write_files(directory: str, files: dict[str, Any], names: dict[str, str] | None = None) -> None:
     """Write the files of a case (``names``: only these, under the new name)."""
     for name, content in files.items():
         if names is not None and name not in names:
@@ -36,7 +35,7 @@ def write_files(directory: str, files: dict[str, Any], names: Optional[dict[str,
 STAGES = ("validate", "plan", "apply")
 
 
-def first_refusal(tool: Any, directory: str) -> tuple[Optional[str], Outcome]:
+def first_refusal(tool: Any, directory: str) -> tuple[str | None, Outcome]:
     """Return the first stage that ends badly, with its outcome; None where all end well."""
     outcome = Outcome(0, "", "")
     for stage in STAGES:
@@ -47,7 +46,7 @@ def first_refusal(tool: Any, directory: str) -> tuple[Optional[str], Outcome]:
     return None, outcome
 
 
-def planned(tool: Any, directory: str, args: list[str], environment: Optional[Mapping[str, str]] = None) -> tuple[Outcome, Any]:
+def planned(tool: Any, directory: str, args: list[str], environment: Mapping[str, str] | None = None) -> tuple[Outcome, Any]:
     """Return the outcome of plan -out=plan.bin and the plan document."""
     outcome = tool.run(directory, "plan", "-no-color", "-out=plan.bin", *args, environment=environment)
     if outcome.status:

@@ -11,8 +11,6 @@ Step names are the same for all tools here: ``X`` creates or updates, ``X (destr
 run left.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os
@@ -21,7 +19,8 @@ import shutil
 import sys
 import time
 import traceback
-from typing import Any, Callable, Optional
+from typing import Any
+from collections.abc import Callable
 
 from case_bugs import (
     check_bugs,
@@ -126,7 +125,7 @@ CHECKS: dict[str, Callable[[Any, Case, str], list[str]]] = {
 }
 
 
-def check(kind: str, case: Case, tool: Any, keep: Optional[str] = None) -> list[str]:
+def check(kind: str, case: Case, tool: Any, keep: str | None = None) -> list[str]:
     """Return where the tool disagrees on one case, tried in a directory of its own."""
     if case["name"] in NOT_RUN and tool.name != "terraform":
         return []
@@ -171,7 +170,7 @@ def main(argv: list[str]) -> int:
     return int(sum(run_kind(kind, names, tool, options.keep) for kind in kinds) > 0)
 
 
-def run_kind(kind: str, names: list[str], tool: Any, keep: Optional[str]) -> int:
+def run_kind(kind: str, names: list[str], tool: Any, keep: str | None) -> int:
     """Run the cases of one kind, print the disagreements and a summary; return how many disagree."""
     bad = total = meant = 0
     start = time.monotonic()

@@ -24,8 +24,6 @@ Below the files stands what each stage has produced, and in the folder `reports`
 It refuses another fingerprint, since the comments in open pull requests would expire.
 It also refuses a report that prints a file and a line which neither revision has.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import difflib

@@ -8,8 +8,6 @@ not count. FILE records which spec ran which line, for `mutate.py --measured FIL
 `coverage html --data-file FILE`. Without it, Python 3.14 and later measure much faster.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os
@@ -19,7 +17,8 @@ import tempfile
 import time
 import unittest
 from pathlib import Path
-from typing import Any, Iterator, NamedTuple
+from typing import Any, NamedTuple
+from collections.abc import Iterator
 
 CODE = Path(__file__).resolve().parents[2]
 MAIN = CODE / "main.py"

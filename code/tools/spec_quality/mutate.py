@@ -13,8 +13,6 @@ A survivor may be harmless, such as another size of a cache: read each one.
 The exit status is 1 if a fault survives, or if none could be drawn.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import copy
@@ -28,7 +26,8 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
-from typing import Any, Callable, Iterator, NamedTuple
+from typing import Any, NamedTuple
+from collections.abc import Callable, Iterator
 
 import covered
 

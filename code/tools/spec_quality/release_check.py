@@ -17,8 +17,6 @@ Git can pair equal lines of different blocks, so look at the diff before you fix
 
 The exit code is 1 if a law is broken, and 2 if an argument is wrong or no commit could be replayed.
 """
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -11,8 +11,6 @@
 
 A WORD chooses the baselines that have it in their path.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import difflib

@@ -6,8 +6,6 @@
 It compares the check with and without sharing, on every baseline and on random repositories. The
 tests do the same on a seeded sample.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import io

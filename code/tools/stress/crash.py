@@ -20,8 +20,6 @@ because the moves are recorded before the first step.
 
 Half of the runs rewrite the state slowly, through a replaced ``main.StateFile.write``, so that kills hit rewrites.
 """
-from __future__ import annotations
-
 import argparse
 import hashlib
 import json
@@ -39,7 +37,8 @@ import time
 import traceback
 from collections import Counter
 from pathlib import Path
-from typing import Any, NamedTuple, Optional, Sequence
+from typing import Any, NamedTuple
+from collections.abc import Sequence
 
 import workshop  # noqa: F401
 import cases
@@ -118,7 +117,7 @@ class Ended(NamedTuple):
     seconds: float
 
 
-def start(directory: Path, *arguments: str, patch: str = "", **options: Any) -> "subprocess.Popen[str]":
+def start(directory: Path, *arguments: str, patch: str = "", **options: Any) -> subprocess.Popen[str]:
     """Start minigraph in a new interpreter, after ``patch`` has changed the imported module."""
     code = os.path.dirname(cases.compiled(CODE / "main.py"))
     command = [sys.executable, "-S", "-c", BOOT.format(patch=patch), code, f"-chdir={directory}", *arguments]
@@ -127,7 +126,7 @@ def start(directory: Path, *arguments: str, patch: str = "", **options: Any) -> 
     return subprocess.Popen(command, **settings)
 
 
-def run(directory: Path, *arguments: str, kill: Optional[Moment] = None, patch: str = "") -> Ended:
+def run(directory: Path, *arguments: str, kill: Moment | None = None, patch: str = "") -> Ended:
     """Run minigraph in a forked process to its end, or to the moment of the kill; a fork spares it the start-up."""
     started = time.perf_counter()
     read_end, write_end = os.pipe()
@@ -300,7 +299,7 @@ def objects_in(module: dict[str, Any]) -> list[dict[str, Any]]:
     return own + [item for child in module.get("child_modules", ()) for item in objects_in(child)]
 
 
-def identity(kind: str, values: dict[str, Any]) -> Optional[str]:
+def identity(kind: str, values: dict[str, Any]) -> str | None:
     """Return what tells an object of a drawn stack from all others. Two sleeps can be alike in everything."""
     return None if kind == "time_sleep" else values["filename" if kind == "local_file" else "id"]
 
@@ -308,7 +307,7 @@ def identity(kind: str, values: dict[str, Any]) -> Optional[str]:
 class Kept(NamedTuple):
     """An object that a plan neither destroys nor forgets, with its address before and after the moves."""
 
-    identity: Optional[str]
+    identity: str | None
     old: str
     new: str
 
@@ -340,7 +339,7 @@ def known_files(objects: Sequence[dict[str, Any]]) -> set[str]:
     return {os.path.normpath(o["values"]["filename"]) for o in objects if o["type"] == "local_file"}
 
 
-def raw_state(directory: Path) -> Optional[dict[str, Any]]:
+def raw_state(directory: Path) -> dict[str, Any] | None:
     """Return the state file if it is whole: a version 4 document, or {} for an absent or empty file."""
     path = directory / STATE
     if not path.exists() or not path.stat().st_size:
@@ -599,7 +598,7 @@ def campaigns(seed: int, count: int, jobs: int, per_campaign: int = 10,
     return done, losses
 
 
-def _job(work: tuple[str, int, int, bool, bool]) -> tuple[Optional[Campaign], str]:
+def _job(work: tuple[str, int, int, bool, bool]) -> tuple[Campaign | None, str]:
     """Run one campaign; return it, or what it lost."""
     try:
         return campaign(*work), ""
@@ -632,7 +631,7 @@ def many_applies(directory: Path, count: int) -> dict[str, int]:
 # --- the command line -----------------------------------------------------------------
 
 
-def main(arguments: Optional[Sequence[str]] = None) -> int:
+def main(arguments: Sequence[str] | None = None) -> int:
     """Run the long form, print what it did, and return 1 where something was lost."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n")[0])
     parser.add_argument("--count", type=int, default=500, help="kills (default 500)")

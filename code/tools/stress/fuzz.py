@@ -14,8 +14,6 @@ repeated, words and signs of the native syntax exchanged. One command runs on it
 - nothing outside the directory was opened for writing, made or removed (an audit hook refuses it);
 - it took less than two seconds of processor time on a file in native syntax, less than twenty on the others.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import copy
@@ -31,7 +29,8 @@ import tempfile
 import time
 import traceback
 from pathlib import Path
-from typing import Any, Callable, Iterator, NamedTuple, Optional, Sequence
+from typing import Any, NamedTuple
+from collections.abc import Callable, Iterator, Sequence
 
 import workshop  # noqa: F401
 import crash
@@ -391,7 +390,7 @@ class Fence:
     """An audit hook that refuses every change outside one directory while it is up."""
 
     def __init__(self) -> None:
-        self.directory: Optional[str] = None
+        self.directory: str | None = None
         self.hooked = False
 
     def put_up(self, directory: Path) -> None:
@@ -571,7 +570,7 @@ def show_one(name: str) -> int:
     return 1 if faults(given, got) else 0
 
 
-def main(arguments: Optional[Sequence[str]] = None) -> int:
+def main(arguments: Sequence[str] | None = None) -> int:
     """Run the long form, or one input, and return 1 where an answer was wrong."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").split("\n")[0])
     parser.add_argument("--count", type=int, default=20_000, help="inputs (default 20000)")

@@ -1,6 +1,4 @@
 """Draw edits that add, remove or reorder nested blocks, and write the configuration before and after each."""
-from __future__ import annotations
-
 import itertools
 import json
 import random

@@ -10,8 +10,6 @@ Where no valid value is found, the argument is unknown and listed in ignore_chan
 plans with the known value of the state, which is also the one that the forecast reads on both sides.
 This cannot work in the outermost block around the edit, so such an edit is dropped.
 """
-from __future__ import annotations
-
 import re
 import sys
 from collections import Counter

@@ -1,6 +1,4 @@
 """Judge minigraph's forecasts by what a real provider planned for the same edits. This needs no provider."""
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

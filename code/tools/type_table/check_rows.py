@@ -16,8 +16,6 @@ It needs tofu and openssl, and Linux for Azure. Only "tofu init" uses the networ
 get made-up credentials and a stub on loopback. The status is 1 if a row is contradicted, or if a
 replacement is missed or false.
 """
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -7,8 +7,6 @@ are. Nothing of the provider is built or run. What could not be read is listed o
 
     describe.py ../terraform-provider-acme v1.2.0 >> .minigraph.hcl
 """
-from __future__ import annotations
-
 import argparse
 import os
 import re
@@ -21,7 +19,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from itertools import filterfalse
 from pathlib import Path
-from typing import NoReturn, Optional
+from typing import NoReturn
 
 from go_source import Repository, Revision
 from go_syntax import Node, Parser
@@ -46,13 +44,13 @@ def fail(message: str) -> NoReturn:
     sys.exit(f"describe.py: {message}")
 
 
-def git(folder: Path, *words: str) -> Optional[str]:
+def git(folder: Path, *words: str) -> str | None:
     """Return what a command of git prints, or None if it fails."""
     done = subprocess.run(["git", "-C", str(folder), *words], capture_output=True, text=True, errors="replace", check=False)
     return None if done.returncode else done.stdout.strip()
 
 
-def newest_release(tags: list[str]) -> Optional[str]:
+def newest_release(tags: list[str]) -> str | None:
     """Return the tag with the highest version. A pre-release counts only if there is no finished one."""
     def order(tag: re.Match[str]) -> tuple[bool, list[int], list[str]]:
         suffix = [each.zfill(20) for each in re.findall(r"\d+|[^\d.]+", tag[2] or "")]
@@ -72,7 +70,7 @@ def files_as_tree(folder: Path) -> Iterator[tuple[Path, str]]:
 
 
 @contextmanager
-def source_in(folder: Path, tag: Optional[str]) -> Iterator[tuple[Path, str, str]]:
+def source_in(folder: Path, tag: str | None) -> Iterator[tuple[Path, str, str]]:
     """Yield a repository, the tree to read, and words for it. The provider may be a part of a larger repository."""
     inside = git(folder, "rev-parse", "--show-prefix")
     tags = (git(folder, "tag") or "").split()
@@ -129,7 +127,7 @@ def types_in(revision: Revision, folder: Path) -> tuple[str, dict[str, Rules]]:
     return "", {}
 
 
-def team_row(rules: Rules) -> Optional[Row]:
+def team_row(rules: Rules) -> Row | None:
     """Return the row of a type in the fields that a team may write, or None if they cannot hold its rules."""
     if not rules.is_whole or not all(map(PATH.fullmatch, rules.arguments)):
         return None
@@ -154,7 +152,7 @@ def report(title: str, names: set[str]) -> None:
         print(title, textwrap.indent(lines, "    "), sep="\n", file=sys.stderr)
 
 
-def describe(folder: Path, tag: Optional[str]) -> None:
+def describe(folder: Path, tag: str | None) -> None:
     """Print the block for the provider in a folder, and what is missing in it."""
     with source_in(folder, tag) as (place, tree, where), closing(Repository(place)) as repository:
         revision = Revision(repository, tree)

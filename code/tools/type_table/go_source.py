@@ -1,11 +1,9 @@
 """The declarations in one revision of a Go repository, read from git. Nothing is checked out or built."""
-from __future__ import annotations
-
 import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple, Optional
+from typing import NamedTuple
 
 # A .goindex file has one declaration with its imports. The copy of the AWS provider consists of them.
 GO_FILE = re.compile(r"(?<!_test)\.go\Z|\.goindex\Z")
@@ -89,7 +87,7 @@ class Repository:
     def close(self) -> None:
         self.reader.communicate()
 
-    def content(self, name: str) -> Optional[bytes]:
+    def content(self, name: str) -> bytes | None:
         """Return an object of git, or None if the clone lacks it."""
         assert self.reader.stdin and self.reader.stdout
         self.reader.stdin.write(f"{name}\n".encode())
@@ -145,7 +143,7 @@ class Revision:
             self.packages[directory] = {each.name: each for each in self.every(directory)}
         return self.packages[directory]
 
-    def declaration(self, directory: str, name: str) -> Optional[Declaration]:
+    def declaration(self, directory: str, name: str) -> Declaration | None:
         return self.package(directory).get(name) if directory in self.files else None
 
     def directory_of(self, imported: str) -> str:

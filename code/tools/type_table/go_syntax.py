@@ -2,12 +2,10 @@
 
 A node is a tuple that begins with its kind. Types are parsed as expressions, and most are only passed over.
 """
-from __future__ import annotations
-
 import json
 import re
 from functools import cache, reduce
-from typing import Any, Optional
+from typing import Any
 
 Node = tuple[Any, ...]
 TOKEN = re.compile(r"""[ \t\r]*(?://[^\n]*|/\*(?s:.*?)\*/|(\n|"(?:\\.|[^"\\\n])*"|`[^`]*`|'(?:\\.|[^'\\])+'|\d[\w.]*|\w+
@@ -308,7 +306,7 @@ class Parser:
 
 
 @cache
-def parsed(text: str) -> Optional[Node]:
+def parsed(text: str) -> Node | None:
     """Return the tree of a declaration, or None if it cannot be parsed."""
     try:
         return Parser(text).declaration()

@@ -3,12 +3,10 @@
 What the source does not decide is ``Opaque``. Under such a condition both branches are taken, and what they
 assign becomes opaque too. A call that leaves the repository is only noted, with its arguments.
 """
-from __future__ import annotations
-
 import re
 from collections import ChainMap
 from collections.abc import Iterator
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple
 
 from go_source import Declaration, Revision
 from go_syntax import Node, parsed
@@ -114,10 +112,10 @@ class Machine:
         self.has_asked_to_replace = False  # whether the field RequiresReplace of anything was used
         self.has_lost_rule = False  # whether a rule may have been set in a place that we do not know
         self.with_rules: dict[str, set[str]] = {}  # the names in each package that lead to a rule
-        self.used: dict[tuple[str, str], Optional[Declaration]] = {}
+        self.used: dict[tuple[str, str], Declaration | None] = {}
         self.globals: dict[tuple[str, str], Any] = {}
 
-    def declaration(self, package: str, name: str) -> Optional[Declaration]:
+    def declaration(self, package: str, name: str) -> Declaration | None:
         """Look a name up, and note that in ``used``."""
         self.used[package, name] = self.revision.declaration(package, name)
         return self.used[package, name]
@@ -162,7 +160,7 @@ class Machine:
         is_flag = name in ("ForceNew", "Computed", "Optional", "Required")  # of a schema, whose type is not here
         return False if is_flag else Opaque(name)
 
-    def zero(self, kind: Optional[Node], scope: Scope) -> Any:
+    def zero(self, kind: Node | None, scope: Scope) -> Any:
         """Return the empty value of a type."""
         if kind and kind[0] == "list type":
             return []
@@ -173,7 +171,7 @@ class Machine:
             struct.kind, struct.package = kind[2], home.directory
         return ZEROS.get(struct.kind, struct)
 
-    def composite(self, kind: Optional[Node], entries: list[Node], scope: Scope) -> Any:
+    def composite(self, kind: Node | None, entries: list[Node], scope: Scope) -> Any:
         """Return the value of a literal such as T{a: 1}."""
         inner = kind[1] if kind and kind[0] in ("map type", "list type") else None
 

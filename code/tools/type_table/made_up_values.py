@@ -1,6 +1,4 @@
 """Values for arguments that nobody has chosen, and better ones for those that a provider refuses."""
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -2,8 +2,6 @@
 
 The row says the same of its own releases afterwards. It gains only what bears on a replacement.
 """
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 
 from provider_rules import Rules

@@ -3,13 +3,11 @@
 The meaning of the flags is that of helper/schema/schema.go in terraform-plugin-sdk, and of the plan modifiers
 in terraform-plugin-framework.
 """
-from __future__ import annotations
-
 import re
 from collections import ChainMap, Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache, partial
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple
 
 from go_source import Declaration, Revision
 from go_syntax import Node, parsed
@@ -49,7 +47,7 @@ class Argument(NamedTuple):
     is_secret: bool = False
     default: Any = None  # "?" if it has one that the source does not tell
     ignores: str = ""  # the kind of difference that the provider may not count
-    hashed: Optional[tuple[str, ...]] = None  # what a set of blocks is known to read, if it has a hash of its own
+    hashed: tuple[str, ...] | None = None  # what a set of blocks is known to read, if it has a hash of its own
 
 
 class Rules(NamedTuple):
@@ -133,14 +131,14 @@ def later_steps_in(text: str) -> str:
     return " ".join([*(f"{name}(" for name in names), *SETS_RULE.findall(text)])
 
 
-Used = dict[tuple[str, str], Optional[Declaration]]
+Used = dict[tuple[str, str], Declaration | None]
 
 
 class Reader:
     """Reads the types of one release. ``names`` keeps what each constructor names, from one release to the next."""
 
     def __init__(self, revision: Revision, provider: str,
-                 names: Optional[dict[tuple[str, str], tuple[Used, str]]] = None) -> None:
+                 names: dict[tuple[str, str], tuple[Used, str]] | None = None) -> None:
         self.names = {} if names is None else names
         self.is_changed_later = False  # whether the provider sets rules in its types after they are built
         self.initialized: set[tuple[str, str]] = set()  # the names in each function init that sets a rule
@@ -231,7 +229,7 @@ class Reader:
         name = answer.get("TypeName") or self.method(owner, "ResourceType")
         return f"{self.provider}_{name.removeprefix(self.provider + '_')}" if isinstance(name, str) else ""
 
-    def resource(self, makers: list[partial[Any]]) -> Optional[Struct]:
+    def resource(self, makers: list[partial[Any]]) -> Struct | None:
         """Return the first definition that is a resource."""
         for make in makers:
             self.start_afresh()
@@ -245,7 +243,7 @@ class Reader:
                     return each
         return None
 
-    def rules(self, makers: list[partial[Any]]) -> Optional[Rules]:
+    def rules(self, makers: list[partial[Any]]) -> Rules | None:
         """Return the rules of the first definition that is a resource."""
         found = self.resource(makers)
         if found is None:
@@ -311,7 +309,7 @@ class Reader:
             return "presence"
         return "spelling" if Proof(self.machine, function).holds() else "any"
 
-    def hashed_by(self, function: Any) -> Optional[tuple[str, ...]]:
+    def hashed_by(self, function: Any) -> tuple[str, ...] | None:
         """Return the keys that the hash of a set surely reads, or None if it is the usual one, which reads all."""
         if function is None:
             return None
@@ -405,7 +403,7 @@ class Reader:
 
     def add_custom_rules(self, calls: list[Opaque], arguments: dict[str, Argument], renewed: dict[str, list[str]]) -> None:
         """Add what one function of a custom diff does."""
-        def paths_given_to(pattern: str, most: Optional[int] = 1) -> list[str]:
+        def paths_given_to(pattern: str, most: int | None = 1) -> list[str]:
             return [re.sub(r"\.(\d+|#|%)(?=\.|\Z)", "", each) if isinstance(each, str) else ""
                     for call in calls if re.fullmatch(pattern, call.name) for argument in call.arguments[:most]
                     for each in (argument if isinstance(argument, list) else [argument])]
@@ -525,7 +523,7 @@ def rules_by_release(revisions: Iterable[Revision], provider: str,
 
     A type is read again only if its source differs.
     """
-    known: dict[str, tuple[Any, dict[Any, Any], Optional[Rules]]] = {}
+    known: dict[str, tuple[Any, dict[Any, Any], Rules | None]] = {}
     names: dict[tuple[str, str], tuple[Used, str]] = {}
     for revision in revisions:
         reader = Reader(revision, provider, names)

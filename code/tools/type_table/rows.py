@@ -1,6 +1,4 @@
 """Turn the rules of a type in all releases into its row, and apply the corrections."""
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Container, Iterator

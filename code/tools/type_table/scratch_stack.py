@@ -1,6 +1,4 @@
 """A stack in a scratch directory, in which a real provider plans made-up objects without a cloud."""
-from __future__ import annotations
-
 import base64
 import json
 import os

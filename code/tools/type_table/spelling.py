@@ -2,9 +2,6 @@
 
 Those are the case of letters, spaces, and a last dot or slash. Code that is not understood here counts as hiding more.
 """
-from __future__ import annotations
-
-from typing import Optional
 
 from go_syntax import NOTHING, Node
 from go_values import Closure, Machine, Opaque
@@ -67,7 +64,7 @@ class Proof:
         sides = test[2] if is_folded else test[2:] if test[:2] == ("binary", "==") else ()
         return test == ("name", "false") or len({self.origin(each, origins) for each in sides} - {""}) == 2
 
-    def after(self, body: list[Node], origins: Origins, is_alike: bool = False) -> Optional[Origins]:
+    def after(self, body: list[Node], origins: Origins, is_alike: bool = False) -> Origins | None:
         """Return what the variables hold after some statements, or None if those always return.
 
         ``is_alike`` says that they are reached only with two spellings of one value.
@@ -96,7 +93,7 @@ class Proof:
             origins = {name: origin for name, origin in reached[0].items() if reached[-1].get(name) == origin}
         return origins
 
-    def after_block(self, body: list[Node], origins: Origins, is_alike: bool) -> Optional[Origins]:
+    def after_block(self, body: list[Node], origins: Origins, is_alike: bool) -> Origins | None:
         """Do the same for statements in braces. What they declare ends with them, and may have hidden an outer name."""
         found = self.after(body, origins, is_alike)
         inner = {target[1] for each in body if each[:2] == ("assign", ":=") for target in each[2]}

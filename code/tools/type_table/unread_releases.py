@@ -1,6 +1,4 @@
 """Keep a type's rules out of the releases that have the type in a form which was not read."""
-from __future__ import annotations
-
 from provider_rules import Rules
 
 Readings = dict[str, dict[str, Rules]]  # the rules of each type, by the commit or the release that has them

@@ -36,8 +36,6 @@ The source is read as text, so you need no Go, and only the clone of the provide
 3. What else the source cannot tell, such as when a custom diff replaces, goes into corrections.txt with its reason.
 4. "check_rows.py TYPE" checks a row against the real provider, without credentials.
 """
-from __future__ import annotations
-
 import argparse
 import gc
 import pickle
@@ -53,7 +51,7 @@ from contextlib import closing
 from difflib import get_close_matches
 from itertools import groupby
 from pathlib import Path
-from typing import NamedTuple, Optional
+from typing import NamedTuple
 
 from go_source import TREE_ENTRY, Repository, Revision
 from older_rules import Releases, major_of, rows_of_removed_types, with_older_rules
@@ -78,7 +76,7 @@ class Provider(NamedTuple):
     """A line of providers.txt, which explains the fields."""
 
     name: str
-    repositories: dict[str, Optional[int]]  # each with the first major release that is read there, if the line says it
+    repositories: dict[str, int | None]  # each with the first major release that is read there, if the line says it
     older_repository: str
     older_majors: tuple[int, ...]
     twin: str
@@ -123,7 +121,7 @@ def release_order(tag: str) -> tuple[list[int], bool, list[str]]:
     return [*map(int, numbers.split("."))], not suffix, words
 
 
-def chosen_tags(tags: list[str], oldest: Optional[int] = None) -> list[str]:
+def chosen_tags(tags: list[str], oldest: int | None = None) -> list[str]:
     """Return the tags from one major release on, the oldest first. By default that is the last finished but one."""
     major_of = {tag: release_order(tag)[0][0] for tag in tags if TAG.fullmatch(tag)}
     if oldest is None:
@@ -132,7 +130,7 @@ def chosen_tags(tags: list[str], oldest: Optional[int] = None) -> list[str]:
     return sorted((tag for tag, major in major_of.items() if major >= oldest), key=release_order)
 
 
-def first_major(provider: Provider, repository: str) -> Optional[int]:
+def first_major(provider: Provider, repository: str) -> int | None:
     """Return the first major release to read. By default the present rows begin there, as teams still lock that one."""
     if provider.repositories[repository] is not None:
         return provider.repositories[repository]
@@ -162,7 +160,7 @@ def clones_of(provider: Provider, clones: Path) -> dict[str, Path]:
     return {each: clone_of(each, clones, len(provider.repositories) > 1) for each in repositories}
 
 
-def revisions_of(repository: Repository, oldest: Optional[int]) -> dict[str, str]:
+def revisions_of(repository: Repository, oldest: int | None) -> dict[str, str]:
     """Map each release that is read, such as v1.2.0, to its revision, or stop if there is none.
 
     A release that is newer than all tags is read from its branch, such as release-8.0.0.
@@ -207,7 +205,7 @@ def pages_in(provider: str, repository: Repository, revision: str) -> set[str]:
     return {f"{provider}_{stem.removeprefix(f'{provider}_')}" for stem in stems}
 
 
-def documented_types(provider: str, clone: Path, oldest: Optional[int]) -> set[str]:
+def documented_types(provider: str, clone: Path, oldest: int | None) -> set[str]:
     """Return the types that have a page in some release. A few pages are misnamed, so a title or an example must agree."""
     found: set[str] = set()
     with closing(Repository(clone)) as repository:
@@ -221,7 +219,7 @@ def documented_types(provider: str, clone: Path, oldest: Optional[int]) -> set[s
     return found
 
 
-def readings_of(provider: str, clone: Path, revisions: dict[str, str], saved: Optional[Path]) -> Readings:
+def readings_of(provider: str, clone: Path, revisions: dict[str, str], saved: Path | None) -> Readings:
     """Map some releases to their rules. A commit that the file ``saved`` has is not read again."""
     readings: Readings = pickle.loads(saved.read_bytes()) if saved and saved.exists() else {}
     sys.setrecursionlimit(5000)
@@ -240,7 +238,7 @@ def readings_of(provider: str, clone: Path, revisions: dict[str, str], saved: Op
     return {release: readings[commit] for release, commit in zip(revisions, commits)}
 
 
-def releases_of(provider: Provider, repository: str, clones: dict[str, Path], cache: Optional[Path],
+def releases_of(provider: Provider, repository: str, clones: dict[str, Path], cache: Path | None,
                 majors: tuple[int, ...] = ()) -> Releases:
     """Return the rules in each release in one repository of a provider. A "~" stands for its "-".
 
@@ -266,7 +264,7 @@ def releases_of(provider: Provider, repository: str, clones: dict[str, Path], ca
 
 def agreed_rules(types: dict[str, Rules], twin: dict[str, Rules]) -> dict[str, Rules]:
     """Return the rules of one release, with a doubt wherever its twin has another rule or default."""
-    def agreed(own: Argument, other: Optional[Argument]) -> Argument:
+    def agreed(own: Argument, other: Argument | None) -> Argument:
         if not (other and own.is_settable and other.is_settable):
             return own
         if own.rule != other.rule:
@@ -299,7 +297,7 @@ def rows_of(provider: Provider, releases: Releases) -> dict[str, Row]:
     return {provider.name: {"version": [releases[0][0], releases[-1][0]], **provider.fields}, **rows}
 
 
-def read_provider(provider: Provider, clones: dict[str, Path], cache: Optional[Path]) -> tuple[dict[str, Row], set[str]]:
+def read_provider(provider: Provider, clones: dict[str, Path], cache: Path | None) -> tuple[dict[str, Row], set[str]]:
     """Return the rows that a provider's source gives, and all types that it or the documents name."""
     documented = {name for each in provider.repositories
                   for name in documented_types(provider.name, clones[each], first_major(provider, each))}
