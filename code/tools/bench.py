@@ -81,7 +81,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             bench(options)
         print("\nEach part ran. At this size, its figures say nothing.")
         return 0
-    missed = [sentence for bench in asked or [bench_commands] for sentence in bench(options)]
+    missed = [*bench(options) for bench in asked or [bench_commands]]
     print("\nEvery target that these figures speak of was met." if not missed else "\nMissed:")
     for sentence in missed:
         print(f"- {sentence}")

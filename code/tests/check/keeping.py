@@ -18,7 +18,7 @@ class Following(Committed):
 
     def destroyed_after_pasting(self, *findings):
         self.assertTrue(self.destroyed())
-        for each in (paste for finding in findings for paste in finding["paste"]):
+        for each in (*finding["paste"] for finding in findings):
             if not each["accepts"]:
                 with open(self.path(each["file"]), "a") as file:
                     file.write(f"\n{each['text']}\n")

@@ -16,7 +16,7 @@ LOSS = cross.FOLDER / "providers" / "deleted-zone-of-a-provider-with-two-publish
 class EachLawHolds(unittest.TestCase):
 
     def holds(self, law):
-        self.assertEqual([], [each for path in (LOSS, *SAMPLE) for each in cross.faults_of(law, path, 1)])
+        self.assertEqual([], [*cross.faults_of(law, path, 1) for path in (LOSS, *SAMPLE)])
 
     def test_no_command_crashes(self):
         self.holds("commands")

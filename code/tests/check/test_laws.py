@@ -52,4 +52,4 @@ class TheLawsOfTheReport(unittest.TestCase):
     def test_each_stake_is_named_undoing_the_edits_ends_a_loss_and_a_stop_shows_what_a_pass_would(self):
         sources = [*(each for each in report_laws.case_paths() if each.parent.name == "reports"), 24, 74]
         self.assertEqual({*report_laws.KEPT},
-                         {each for source in sources for each in report_laws.results_of(source)})
+                         {*report_laws.results_of(source) for source in sources})

@@ -67,7 +67,7 @@ def noting_places(item: Typed, number: int, document: str) -> str:
 def played(path: Path, short: bool = True) -> list[Typed]:
     """Run the commands of a document as one session of bash and return them with what they printed."""
     document = path.read_text(encoding="utf-8")
-    typed = [item for block in blocks(document) for item in typed_in(block)]
+    typed = [*typed_in(block) for block in blocks(document)]
     if not typed:
         return []
     with tempfile.TemporaryDirectory(prefix="minigraph-test-") as name:
@@ -262,7 +262,7 @@ class Names(unittest.TestCase):
         self.assertEqual(used, offered)
 
     def test_every_name_of_the_source_in_the_guide_is_there(self) -> None:
-        known = {name for space in (main, main.Provider, main.Hidden, support) for name in dir(space)}
+        known = {*dir(space) for space in (main, main.Provider, main.Hidden, support)}
         known.update(main.COMMANDS, ("runtime", "tofu", "terraform", "init", "actionlint", "gh", "nohup", "ThreadPoolExecutor"),
                      main.SCHEMAS, filter(main.has_rules, code_spans(GUIDE)),  # the types of real providers
                      (path.name for place in (TOP, GUIDE.parent / "tools", support.FIXTURES) for path in place.iterdir()))

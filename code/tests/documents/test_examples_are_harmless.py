@@ -66,7 +66,7 @@ class TheReadersRepository(unittest.TestCase):
 class Folders(unittest.TestCase):
 
     def test_no_two_pages_share_one(self):
-        used = [folder for document in DOCUMENTS.values() for folder in {*re.findall(r"/tmp/([\w.-]+)", document)}]
+        used = [*{*re.findall(r"/tmp/([\w.-]+)", document)} for document in DOCUMENTS.values()]
         self.assertEqual([], [folder for folder in used if used.count(folder) > 1])
 
     def test_a_sentence_names_each_file_to_save(self):

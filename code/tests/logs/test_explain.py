@@ -233,7 +233,7 @@ class OnlyTheEditIsBlamed(PastedInOtherWays):
             "a.auto.tfvars": 'teams = { a = { tier = "t", people = ["a"] } }',
             "b.auto.tfvars": 'tiers = { t = { people = ["t"] } }'})
         changes = self.reviewed({"a.auto.tfvars": 'teams = { a = { tier = "t", people = ["a", "b"] } }'})[1]["changes"]
-        self.assertEqual({"var.teams"}, {name for each in changes for name in each["edited"]})
+        self.assertEqual({"var.teams"}, {*each["edited"] for each in changes})
 
 
 class WhatATextDoesNotShow(Explaining):

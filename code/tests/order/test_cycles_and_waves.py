@@ -145,7 +145,7 @@ class FindCycles(unittest.TestCase):
     def test_every_edge_on_a_loop_is_on_one_that_is_found(self) -> None:
         for graph in random_graphs(200, 6):
             if sum(map(len, graph.values())) < 20:
-                found = {step for path in main.find_cycles(graph) for step in zip(path, path[1:])}
+                found = {*zip(path, path[1:]) for path in main.find_cycles(graph)}
                 self.assertEqual(main.loop_edges(graph), found)
 
     def test_the_edges_on_loops_are_those_that_can_come_back(self) -> None:

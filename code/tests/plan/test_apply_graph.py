@@ -276,7 +276,7 @@ def random_cases(count: int, seed: int) -> Iterator[Case]:
         configured = {name: whole[name] & set(new) for name in new}
         recorded = reach({name: other[name] & set(old) for name in old})
         flagged = {name for name in new if source.random() < 0.2}
-        flagged |= {need for name in flagged for need in reach(configured)[name]}
+        flagged |= {*reach(configured)[name] for name in flagged}
         found: list[Change] = []
         for name in names:
             verb = "delete" if name not in new else "create" if name not in old else source.choice(

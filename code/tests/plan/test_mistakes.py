@@ -442,7 +442,7 @@ class OpenTofuAgrees(Words):
 
     def test_it_refuses_each_mistake(self):
         tables = (VARIABLES, OUTPUTS, VALUES, RESOURCES, SETTINGS, MOVES, MODULES, OVERRIDES)
-        for stack, _ in (row for table in tables for row in rows(table)):
+        for stack, _ in (*rows(table) for table in tables):
             with self.subTest(stack):
                 self.assertFalse(self.is_valid_for_tofu(stack))
 

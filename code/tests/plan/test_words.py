@@ -183,6 +183,6 @@ class EachWordCounts(Words):
 
     def test_the_table_has_each_word_that_the_reader_lets_through(self):
         known = {f"{kind}.{word.rstrip('!?*+')}" for kind, words in main.FORMS.items() for word in words.split() if word != "..."}
-        listed = {word for words, *_ in ROWS for word in words.split()}
+        listed = {*words.split() for words, *_ in ROWS}
         self.assertEqual({*known, *main.BLOCK_LABELS} - listed, set())
         self.assertEqual({verdict for _, _, verdict, _ in ROWS}, {"obeyed", "refused", "warned", "idle"})

@@ -73,7 +73,7 @@ class PlanFiles(unittest.TestCase):
     def test_its_steps_are_in_the_order_of_the_real_engine(self) -> None:
         plan = fixture("certificate.plan")
         graph = steps_only(main.real_graph(plan, main.planned_configuration(main.load_config("", plan.files))))
-        lines = [line for name in sorted(graph) for line in [name, *(f"    {need}" for need in sorted(graph[name]))]]
+        lines = [*[name, *(f"    {need}" for need in sorted(graph[name]))] for name in sorted(graph)]
         self.assertEqual((PLANS / "certificate.txt").read_text(encoding="utf-8").splitlines(), lines)
 
 

@@ -30,13 +30,10 @@ STACKS = int(os.environ.get("MINIGRAPH_PROPERTIES", "8"))  # CI asks for more
 def names_in(value: Any, bare: bool = False) -> set[str]:
     """Return the resources and locals that a value refers to; ``bare``: its strings are references."""
     if isinstance(value, dict):
-        return {
-            name
-            for key, item in value.items()
-            for name in names_in(item, bare or key in ("depends_on", "replace_triggered_by")) | names_in(key)
-        }
+        return {*(names_in(item, bare or key in ("depends_on", "replace_triggered_by")) | names_in(key))
+                for key, item in value.items()}
     if isinstance(value, list):
-        return {name for item in value for name in names_in(item, bare)}
+        return {*names_in(item, bare) for item in value}
     if not isinstance(value, str):
         return set()
     pattern = (
@@ -67,7 +64,7 @@ def created_first(config: Config, reach: cases.Deps) -> set[str]:
         for name, body in differential.section(config, "resource").items()
         if body.get("lifecycle", {}).get("create_before_destroy") in (True, "true")
     }
-    return asked | {need for name in asked for need in reach[name]}
+    return asked | {*reach[name] for name in asked}
 
 
 def step_rules(move: Move, actions: dict[str, str], stored: dict[str, Any]) -> cases.Deps:

@@ -152,7 +152,7 @@ class AnyStack(Pictured):
             data, pictures = self.page()
             first = pictures[""]
             self.assertEqual(first, self.boxes())
-            self.assertCountEqual(data["nodes"], [node for name in first for node in data["groups"].get(name, [name])])
+            self.assertCountEqual(data["nodes"], [*data["groups"].get(name, [name]) for name in first])
             for picture in pictures.values():
                 for name, size in picture.items():
                     self.assertEqual(len(data["groups"][name]) if name in pictures else None, size, (seed, name))

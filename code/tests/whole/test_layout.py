@@ -172,7 +172,7 @@ class TheEngineAlone(InStack):
     def test_it_uses_no_name_of_the_questions(self) -> None:
         end = ENGINE.count("\n")
         own = {name for name, section in defined().items() if section in {"", *(each for at, each in STARTS if at < end)}}
-        used = {name for node in TREE.body if node.lineno < end for name in names_used(node, ())}
+        used = {*names_used(node, ()) for node in TREE.body if node.lineno < end}
         self.assertEqual(set(), used & defined().keys() - own)
 
     def test_only_the_last_part_adds_to_its_tables(self) -> None:

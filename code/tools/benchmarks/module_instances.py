@@ -81,7 +81,7 @@ def run_modules(stack: str, size: int, tool: str | None = None) -> dict[str, Cos
 
 def bench_modules(options: argparse.Namespace) -> list[str]:
     """Print the time and the memory of the engine for instances in repeated and nested modules."""
-    return [sentence for stack in MODULE_STACKS for sentence in bench_module_stack(stack, options)]
+    return [*bench_module_stack(stack, options) for stack in MODULE_STACKS]
 
 
 def bench_module_stack(stack: str, options: argparse.Namespace) -> list[str]:

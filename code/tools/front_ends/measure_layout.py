@@ -212,7 +212,7 @@ def spline(position: str) -> list[complex]:
     """Return the points of an edge of dot, up to the tip of its arrow as with ours."""
     words = position.split()
     hull = [point_of(word) for word in words if not word.startswith("e,")]
-    curves = [point for first in range(0, len(hull) - 1, 3) for point in curve(hull[first:first + 4])]
+    curves = [*curve(hull[first:first + 4]) for first in range(0, len(hull) - 1, 3)]
     return [hull[0], *curves, *(point_of(word[2:]) for word in words if word.startswith("e,"))]
 
 
@@ -265,7 +265,7 @@ def cells_of(piece: Piece) -> set[tuple[int, int]]:
     """Return the cells of the grid that a piece comes near."""
     count = math.ceil(piece.length / CELL)
     points = [piece.start + piece.direction * piece.length * step / count for step in range(count + 1)]
-    return {cell for part in zip(points, points[1:]) for cell in cells(around(part))}
+    return {*cells(around(part)) for part in zip(points, points[1:])}
 
 
 def in_box(start: complex, direction: complex, box: Box) -> list[float]:
@@ -351,7 +351,7 @@ def contacts(lines: Sequence[Sequence[Piece]]) -> Iterator[tuple[int, int, Conta
         found: dict[int, Contact] = defaultdict(Contact)
         placed = [(piece, cells_of(piece)) for piece in line]
         for piece, places in placed:
-            for other in {other for cell in places for other in grid[cell]}:
+            for other in {*grid[cell] for cell in places}:
                 found[other.edge].add(piece, other)
         for piece, places in placed:
             for cell in places:
@@ -374,7 +374,7 @@ def measured(picture: Picture) -> Measures:
             crossings += len(points)
             if len(contact.near) >= SHARED:
                 shared |= {one, other}
-    corners = [point for edge in picture.edges for point in edge.points]
+    corners = [*edge.points for edge in picture.edges]
     for box in picture.boxes + picture.frames:
         corners += [complex(box.left, box.top), complex(box.right, box.bottom)]
     return Measures(len(shared), through_boxes(picture, lines), crossings, related, around(corners or [0j]).area())

@@ -52,7 +52,7 @@ def unnamed_loss(outcome: Outcome, gone: list[Entry]) -> str:
 
 
 def happens(change: Entry, outcomes: list[Outcome]) -> bool:
-    lost = [addresses for each in outcomes if is_about(change, each.run) for addresses in each.lost]
+    lost = [*each.lost for each in outcomes if is_about(change, each.run)]
     return any(covers(change["address"], one) for addresses in lost for one in addresses)
 
 

@@ -83,7 +83,7 @@ def into_a_module(files: Files, places: set[str]) -> Files:
     found = dict(files)
     for place in places:
         own = {name: text for name, text in files.items() if name.endswith(".tf") and os.path.dirname(name) == place}
-        blocks = [each for text in own.values() for each in BLOCK.finditer(text.replace("path.module", "path.root"))]
+        blocks = [*BLOCK.finditer(text.replace("path.module", "path.root")) for text in own.values()]
         variables, outputs = ([each[2].strip(' "') for each in blocks if each[1] == kind] for kind in ("variable", "output"))
         inner = "".join(each[0] + "\n" for each in blocks if each[1] not in STAYS_IN_ROOT)
         for name, text in own.items():

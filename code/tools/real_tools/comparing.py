@@ -151,7 +151,7 @@ def dropped_steps(theirs: cases.Facts, mine: cases.Facts) -> list[str]:
 
 def unequal(keys: tuple[str, ...], theirs: cases.Facts, mine: cases.Facts) -> list[str]:
     """Return a sentence for each entry of these facts that differs."""
-    return [text for key in keys for text in compare_fact(key, theirs[key], mine[key])]
+    return [*compare_fact(key, theirs[key], mine[key]) for key in keys]
 
 
 def without_flags(state: dict[str, Any]) -> dict[str, Any]:

@@ -85,7 +85,7 @@ class Module:
 
     def tree(self) -> list[Module]:
         """Return this module and all below it, each of them once."""
-        below = [module for block in self.blocks if block.called for module in block.called.tree()]
+        below = [*block.called.tree() for block in self.blocks if block.called]
         return list(dict.fromkeys([self, *below]))
 
 
@@ -94,7 +94,7 @@ def may_be_secret(block: Block, seen: set[Block]) -> bool:
     if block in seen:
         return False
     seen.add(block)
-    parts = [part for value in block.arguments.values() for part in value]
+    parts = [*value for value in block.arguments.values()]
     if "sensitive" in block.arguments or block.prefix == "local_file":
         return True
     if any(isinstance(part, str) and "sensitive(" in part for part in parts):

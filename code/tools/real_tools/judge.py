@@ -106,7 +106,7 @@ def instances(tool: str, seeds: range) -> Iterator[str]:
         planned = [each["address"] for each in json.loads(trial.real("show", "-json", "p").out).get("resource_changes", ())]
         ours = trial.ours("order")["instances"]
         decided = {address for address in planned if ours[main.without_keys(address)] is not None}
-        if warned or decided != {address for found in ours.values() for address in found or ()}:
+        if warned or decided != {*(found or ()) for found in ours.values()}:
             yield f"wrong: seed {seed}"
         else:
             yield "left open" if None in ours.values() else "same"

@@ -136,7 +136,7 @@ def block_lines(block: Block, stack: dict[int, Block]) -> list[str]:
 
 def write(stack: dict[int, Block], directory: Path, inner_creates_first: bool = False) -> list[str]:
     """Write a stack into a directory, and return the lines of its main.tf."""
-    lines = [line for block in stack.values() for line in block_lines(block, stack)]
+    lines = [*block_lines(block, stack) for block in stack.values()]
     lines += [PROVIDER % stack[0].first_instance()] if 0 in stack else []
     lifecycle = "  lifecycle { create_before_destroy = true }\n" * inner_creates_first
     (directory / "part").mkdir(exist_ok=True)

@@ -72,4 +72,4 @@ def differences(command: Command, directory: Path, has_cycle: bool, totals: Coun
 def blocks_to_create_first(command: Command, directory: Path) -> set[str]:
     """Return the blocks to which the advice on a loop adds create_before_destroy, in an apply of its own."""
     findings = asked(command, directory, "review", "-since=HEAD", "-plan=plan.txt")["findings"]
-    return {name for each in findings if each["rule"] == "loop" for name in re.findall(r"\w+_\w+\.\w+", each["fix"])}
+    return {*re.findall(r"\w+_\w+\.\w+", each["fix"]) for each in findings if each["rule"] == "loop"}

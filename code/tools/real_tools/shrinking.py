@@ -31,7 +31,7 @@ def smaller_ones(scenario: list[Move]) -> Iterator[list[Move]]:
             yield scenario[:at] + scenario[at + 1 :]
     yield from with_less_text(scenario)
     for kind in ("resource", "locals", "output"):
-        for name in sorted({name for move in scenario for name in section(move.config, kind)}):
+        for name in sorted({*section(move.config, kind) for move in scenario}):
             yield [move._replace(config=without(move.config, kind, name)) for move in scenario]
     for at, move in enumerate(scenario):
         for arg in move.args:
@@ -44,8 +44,8 @@ def smaller_ones(scenario: list[Move]) -> Iterator[list[Move]]:
 def with_less_text(scenario: list[Move]) -> Iterator[list[Move]]:
     """Yield scenarios whose native files lack a block or an argument, or have a plain string for a value."""
     texts = [text for move in scenario for name, text in move.files.items() if name.endswith(".tf")]
-    heads = [head for text in texts for head in reversed(re.findall(r'(?m)^\w+ (?:".*|\{\n.* =.*)', text))]
-    lines = [line for text in texts for line in re.findall(r"(?m)^( +\w+ = )(.*)", text)]
+    heads = [*reversed(re.findall(r'(?m)^\w+ (?:".*|\{\n.* =.*)', text)) for text in texts]
+    lines = [*re.findall(r"(?m)^( +\w+ = )(.*)", text) for text in texts]
     edits = [(rf"(?ms)^{re.escape(head)}$.*?^\}}\n+", "") for head in heads]
     for start, value in lines:
         line = rf"(?m)^{re.escape(start + value)}\n"

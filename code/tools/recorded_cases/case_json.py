@@ -78,7 +78,7 @@ def check_cycles(
         if not any(set(loop) <= component for component in components)
     ]
     for component in components:
-        members = {name for loop in reported if set(loop) <= component for name in loop}
+        members = {*loop for loop in reported if set(loop) <= component}
         if not members:
             found.append(f"does not report the loop of {', '.join(sorted(component))}")
         elif loops is None and members != component:

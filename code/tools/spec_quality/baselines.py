@@ -168,7 +168,7 @@ def environment_lines(answer: main.ReviewAnswer) -> Iterator[str]:
 
 def edit_lines(answer: main.ReviewAnswer) -> Iterator[str]:
     """Yield each edit of each resource at risk, with its place."""
-    for stake, *_ in (each for group in main.blockers_by_cause(answer, True) for each in group):
+    for stake, *_ in (*group for group in main.blockers_by_cause(answer, True)):
         for edit in stake.edits:
             kind = "" if edit.is_traced else "(a setting)"
             yield line_of(stake.stack, stake.environment, f"{stake.what}:", edit.name, edit.what, edit.place, kind)
@@ -202,7 +202,7 @@ def has_other_fingerprints(then: str, now: str) -> bool:
     """Return whether a report offers new fingerprints in place of an old one."""
     old, new = ([main.IgnoreComment("", 0, text) for text in re.findall(r"minigraph:ignore .*? stakes=\S+", each)]
                 for each in (then, now))
-    old_marks, new_marks = ({mark for each in side for mark in each.marks} for side in (old, new))
+    old_marks, new_marks = ({*each.marks for each in side} for side in (old, new))
     return bool(new_marks - old_marks) and any(not new_marks.issuperset(each.marks) for each in old)
 
 

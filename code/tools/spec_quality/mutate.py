@@ -211,17 +211,12 @@ def main() -> int:
     if options.run:
         return run_specs(sys.stdin.read().split())
     source = covered.MAIN.read_text(encoding="utf-8")
-    chosen = {
-        line
-        for rule in "=-"
-        for name, lines in covered.banners(source, rule)
-        if name in (options.only or ANSWERING_PARTS)
-        for line in lines
-    }
+    chosen = {*lines for rule in "=-" for name, lines in covered.banners(source, rule)
+              if name in (options.only or ANSWERING_PARTS)}
     tops = [top for top in ast.parse(source).body if top.lineno in chosen]
     drawn, possible, chance = [], 0, random.Random(options.seed)
     for faults, share in ((dropped_conditions, options.count // 2), (slips, (options.count + 1) // 2)):
-        found = [each for top in tops for each in mutations(faults, top, top)]
+        found = [*mutations(faults, top, top) for top in tops]
         drawn += chance.sample(found, min(share, len(found)))
         possible += len(found)
     with tempfile.TemporaryDirectory() as scratch:

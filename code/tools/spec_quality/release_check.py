@@ -188,7 +188,7 @@ def cause_lines(comment: str) -> list[str]:
 
 
 def places_of_edits(comment: str) -> list[Place]:
-    lists = [each for line in cause_lines(comment) for each in PLACES_OF_EDIT.findall(line)]
+    lists = [*PLACES_OF_EDIT.findall(line) for line in cause_lines(comment)]
     return sorted({Place(file, int(line)) for each in lists for file, line in PLACE.findall(each)})
 
 

@@ -87,7 +87,7 @@ def showing(answer: main.ReviewAnswer) -> Iterator[str]:
     """Try law 3."""
     def visible(told: main.ReviewAnswer) -> str:
         sections = main.comment_sections(told, main.report_causes(told, True), True)[""]
-        return re.sub(r"[`\\]", "", " ".join(item for _, items in sections for item in items))
+        return re.sub(r"[`\\]", "", " ".join(*items for _, items in sections))
 
     def is_shown(name: str, text: str) -> bool:
         """A list says the module of all its items once, as in "In module.a, that destroys:"."""
@@ -190,7 +190,7 @@ def results_of(source: Path | int) -> list[str]:
         if not (found := review(case.options)):
             return []
         results = [*naming(*found), *showing(found[0])]
-        results += [each for cause in found[1][True] for each in undoing(cause, case.options)]
+        results += [*undoing(cause, case.options) for cause in found[1][True]]
         if any(main.edits_of_all(cause.stakes) for cause in found[1][True]):
             results += beside_bystanders(case.options)
     return [each if each in KEPT else f"{source}: {each}" for each in results]
@@ -203,7 +203,7 @@ def command() -> int:
     options = parser.parse_args()
     paths = [path for path in case_paths() if any(word in str(path) for word in options.words or [""])]
     with ProcessPoolExecutor() as pool:
-        results = Counter(each for own in pool.map(results_of, [*paths, *range(options.drawn)]) for each in own)
+        results = Counter(*own for own in pool.map(results_of, [*paths, *range(options.drawn)]))
     totals = [f"{results.pop(each, 0)} {each}" for each in KEPT]
     print(*results, f"{', '.join(totals)}, {len(results)} laws are broken", sep="\n")
     return 1 if results else 0

@@ -296,7 +296,7 @@ def known_objects(directory: Path) -> list[dict[str, Any]]:
 def objects_in(module: dict[str, Any]) -> list[dict[str, Any]]:
     """Return the managed objects of a shown module and of those below it."""
     own = [item for item in module.get("resources", ()) if item["mode"] == "managed"]
-    return own + [item for child in module.get("child_modules", ()) for item in objects_in(child)]
+    return own + [*objects_in(child) for child in module.get("child_modules", ())]
 
 
 def identity(kind: str, values: dict[str, Any]) -> str | None:

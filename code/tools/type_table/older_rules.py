@@ -79,16 +79,15 @@ def with_older_rules(name: str, row: Row, releases: Releases) -> Row:
         return row
     border = f"{major_of(releases[-1][0]) + 1}.0"
     older = row_of(history)
-    paths = {path for _, rules in history for path in rules.arguments}
+    paths = {*rules.arguments for _, rules in history}
     settable = {path for _, rules in history for path, each in rules.arguments.items()
                 if each.is_settable}
     for field in ("always", "sometimes"):  # a rule that stayed needs the same path on both sides
-        blocks = {outer for word in row.get(field, ())
-                  for outer in paths_down_to(path_in(word))[:-1]}
+        blocks = {*paths_down_to(path_in(word))[:-1] for word in row.get(field, ())}
         older[field] = [*opened(older.get(field, []), blocks, settable)]
     ruled = {path_in(word) for each in (older, row) for field in RULES
              for word in each.get(field, ())}
-    around = {outer for path in ruled for outer in paths_down_to(path)}
+    around = {*paths_down_to(path) for path in ruled}
 
     def matters(word: str) -> bool:
         path = path_in(word)

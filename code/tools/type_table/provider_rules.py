@@ -324,7 +324,7 @@ class Reader:
             return ()
         keys = [self.machine.value(node[2], function.scope) for node in nodes if node[0] == "index"]
         given = (function.scope.names.get(node[1]) for node in nodes if node[0] == "name")  # as to a maker of hashes
-        keys += [key for each in given if isinstance(each, list) for key in each]
+        keys += [*each for each in given if isinstance(each, list)]
         return tuple(key for key in keys if isinstance(key, str))
 
     def calls_of(self, function: Closure) -> list[Opaque]:
@@ -391,7 +391,7 @@ class Reader:
                 pending += inner
             elif part is not None:
                 calls = [part] if isinstance(part, Opaque) else []
-                calls += [call for each in (*inner, part) if isinstance(each, Closure) for call in self.calls_of(each)]
+                calls += [*self.calls_of(each) for each in (*inner, part) if isinstance(each, Closure)]
                 self.add_custom_rules(calls, arguments, renewed)
                 self.is_whole &= not lends_plan(calls)
                 if isinstance(part, Opaque) and part.name in COMBINING:  # as in IfValue("a", condition, ForceNewIf(...))

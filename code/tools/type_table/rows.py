@@ -69,7 +69,7 @@ def row_of(releases: list[tuple[str, Rules]], drafts: Container[str] = ()) -> Ro
                 history.setdefault(path, []).append((release, each.rule))
     leaves = {path: spans_of(each) for path, each in history.items()}
     ruled = fewest_paths(leaves)
-    leading = {outer for path, spans in leaves.items() if spans for outer in paths_down_to(path)}
+    leading = {*paths_down_to(path) for path, spans in leaves.items() if spans}
     row: Row = {}
     for path, spans in ruled.items():
         for rule, span in spans:
@@ -79,7 +79,7 @@ def row_of(releases: list[tuple[str, Rules]], drafts: Container[str] = ()) -> Ro
                  for release, rules in (releases if path in settable else lasting)
                  if path in rules.arguments]
         last = [each for each in facts if each[0] not in drafts][-1:] or facts[-1:]
-        for field in {field for _, found in facts for field in found}:
+        for field in {*found for _, found in facts}:
             history_of_field = [(release, found.get(field, ""))
                                 for release, found in (facts if field in BY_RELEASE else last)]
             for word, span in spans_of(history_of_field):
@@ -223,7 +223,7 @@ def line_of(name: str, row: Row, order: list[str]) -> str:
 
 def named_arguments(line: str) -> set[str]:
     """Return the arguments that the rules and defaults of a row name for all releases."""
-    words = [word for field in re.findall(r"\| (?:always|sometimes|kept|defaults) ([^|]*)", line) for word in field.split()]
+    words = [*field.split() for field in re.findall(r"\| (?:always|sometimes|kept|defaults) ([^|]*)", line)]
     return {re.split("[.=]", word)[0] for word in words if "@" not in word}
 
 

@@ -16,7 +16,7 @@ def with_doubts(readings: Readings, pages: dict[str, set[str]]) -> Readings:
     ``pages`` has the types that are documented in each release. The oldest release comes first.
     """
     found = {release: dict(types) for release, types in readings.items()}
-    for name in {name for types in readings.values() for name in types}:
+    for name in {*types for types in readings.values()}:
         history = [types[name] for types in readings.values() if name in types]
         if not history[-1].is_whole:
             continue  # it gets no rules at all

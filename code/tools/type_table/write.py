@@ -287,7 +287,7 @@ def provider_of(name: str) -> str:
 
 def rows_of(provider: Provider, releases: Releases) -> dict[str, Row]:
     """Return the row of a provider, and those of its types."""
-    names = {name for _, types in releases for name in types}
+    names = {*types for _, types in releases}
     # A pre-release is a draft once a finished release follows it. Until then, teams may live on it.
     finished = max((at for at, each in enumerate(releases) if "~" not in each[0]), default=0)
     drafts = {release for release, _ in releases[:finished] if "~" in release}
@@ -299,12 +299,11 @@ def rows_of(provider: Provider, releases: Releases) -> dict[str, Row]:
 
 def read_provider(provider: Provider, clones: dict[str, Path], cache: Path | None) -> tuple[dict[str, Row], set[str]]:
     """Return the rows that a provider's source gives, and all types that it or the documents name."""
-    documented = {name for each in provider.repositories
-                  for name in documented_types(provider.name, clones[each], first_major(provider, each))}
+    documented = {*documented_types(provider.name, clones[each], first_major(provider, each))
+                  for each in provider.repositories}
     if not provider.is_rated:
         return {}, documented
-    rows = rows_of(provider, [release for each in provider.repositories
-                              for release in releases_of(provider, each, clones, cache)])
+    rows = rows_of(provider, [*releases_of(provider, each, clones, cache) for each in provider.repositories])
     report(f"{provider.name}: these types have a page, but were not found in the source:", documented - rows.keys())
     if provider.older_majors:
         older = [(bound_of(release), types)
