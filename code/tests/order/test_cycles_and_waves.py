@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 import unittest
+from itertools import pairwise
 
 import cases
 from support import CODE, FIXTURES, InStack, deps, drawn, write
@@ -90,7 +91,7 @@ class CriticalPath(unittest.TestCase):
         for graph in random_graphs(200, 3, acyclic=True):
             path = main.critical_path(graph)
             self.assertEqual(len(main.waves(graph)), len(path))
-            self.assertTrue(all(before in graph[after] for before, after in zip(path, path[1:])))
+            self.assertTrue(all(before in graph[after] for before, after in pairwise(path)))
 
 
 class FindCycle(unittest.TestCase):
@@ -101,7 +102,7 @@ class FindCycle(unittest.TestCase):
             self.assertEqual(has_loop(graph), path is not None, graph)
             if path:
                 self.assertEqual(path[0], path[-1])
-                self.assertTrue(all(dep in graph[node] for node, dep in zip(path, path[1:])))
+                self.assertTrue(all(dep in graph[node] for node, dep in pairwise(path)))
 
 
 class FindCycles(unittest.TestCase):
@@ -137,7 +138,7 @@ class FindCycles(unittest.TestCase):
     def test_each_is_a_shortest_through_one_of_its_edges(self) -> None:
         for graph in random_graphs(200, 5):
             for path in main.find_cycles(graph):
-                steps = list(zip(path, path[1:]))
+                steps = list(pairwise(path))
                 self.assertTrue(all(dep in graph[node] for node, dep in steps))
                 self.assertEqual(len(set(path)), len(steps))
                 self.assertIn(len(steps), [len(main.shortest_path(graph, dep, node)) for node, dep in steps])
@@ -145,7 +146,7 @@ class FindCycles(unittest.TestCase):
     def test_every_edge_on_a_loop_is_on_one_that_is_found(self) -> None:
         for graph in random_graphs(200, 6):
             if sum(map(len, graph.values())) < 20:
-                found = {*zip(path, path[1:]) for path in main.find_cycles(graph)}
+                found = {*pairwise(path) for path in main.find_cycles(graph)}
                 self.assertEqual(main.loop_edges(graph), found)
 
     def test_the_edges_on_loops_are_those_that_can_come_back(self) -> None:

@@ -2,6 +2,7 @@
 import json
 import random
 import re
+from itertools import pairwise
 
 import main
 from check.ways_out import LOSS, REMOTE, STAGE, Following
@@ -21,7 +22,7 @@ class TheSteps(Following):
             lefts = {name: int(left) for name, left in re.findall(r'<title>(\S+)</title><rect x="(\d+)"', picture)}
             linked = set().union(*deps.values(), (name for name in deps if deps[name]))
             waves = [{lefts[name] for name in linked.intersection(wave)} for wave in main.waves(deps)]
-            self.assertTrue(all(max(one) < min(other) for one, other in zip(waves, waves[1:])), seed)
+            self.assertTrue(all(max(one) < min(other) for one, other in pairwise(waves)), seed)
 
     def test_a_change_of_one_stack_opens_on_them_and_a_loss_stands_out(self):
         self.change({"app/main.tf": LOSS + block("aws_vpc.a", 'cidr_block = "10.«0¦1».0.0/16"')})

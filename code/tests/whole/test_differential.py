@@ -5,6 +5,7 @@ import random
 import unittest
 from concurrent.futures import ProcessPoolExecutor
 from collections.abc import Iterator
+from itertools import pairwise
 
 import cases
 import comparing
@@ -56,7 +57,7 @@ class TheGenerator(unittest.TestCase):
     def pairs(seed: int) -> Iterator[tuple[differential.Move, differential.Move]]:
         """Yield each move of a stack with the one behind it."""
         moves = differential.moves(random.Random(seed))
-        return zip(moves, moves[1:])
+        return pairwise(moves)
 
     def test_a_stack_shrinks_to_what_still_differs(self) -> None:
         scenario = differential.moves(random.Random(2))

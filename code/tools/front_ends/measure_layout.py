@@ -17,6 +17,7 @@ from collections import defaultdict
 from pathlib import Path
 from typing import NamedTuple
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 from xml.etree import ElementTree
 
 import workshop  # noqa: F401
@@ -111,11 +112,11 @@ class Row(NamedTuple):
 
 def curve(hull: Sequence[complex]) -> Iterator[complex]:
     """Yield points along a Bézier curve of any degree, without its first."""
-    steps = 1 if len(hull) == 2 else max(4, math.ceil(sum(abs(b - a) for a, b in zip(hull, hull[1:])) / CHORD))
+    steps = 1 if len(hull) == 2 else max(4, math.ceil(sum(abs(b - a) for a, b in pairwise(hull)) / CHORD))
     for step in range(1, steps + 1):
         row = hull
         while len(row) > 1:
-            row = [a + (b - a) * step / steps for a, b in zip(row, row[1:])]
+            row = [a + (b - a) * step / steps for a, b in pairwise(row)]
         yield row[0]
 
 
@@ -247,7 +248,7 @@ def drawn_by_dot(picture: Picture) -> tuple[Picture, str]:
 def pieces_of(number: int, edge: Edge) -> list[Piece]:
     """Return the straight parts of an edge."""
     pieces, before = [], 0.0
-    for start, end in zip(edge.points, edge.points[1:]):
+    for start, end in pairwise(edge.points):
         if length := abs(end - start):
             pieces.append(Piece(number, start, (end - start) / length, length, before))
             before += length
@@ -265,7 +266,7 @@ def cells_of(piece: Piece) -> set[tuple[int, int]]:
     """Return the cells of the grid that a piece comes near."""
     count = math.ceil(piece.length / CELL)
     points = [piece.start + piece.direction * piece.length * step / count for step in range(count + 1)]
-    return {*cells(around(part)) for part in zip(points, points[1:])}
+    return {*cells(around(part)) for part in pairwise(points)}
 
 
 def in_box(start: complex, direction: complex, box: Box) -> list[float]:
