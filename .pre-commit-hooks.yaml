@@ -1,3 +1,4 @@
+# Both hooks run with the python3 on your PATH, which has to be Python 3.15 or later.
 - id: minigraph-validate
   name: minigraph validate
   description: Syntax, names and cycles of every Terraform and OpenTofu directory with a change

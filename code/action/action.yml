@@ -37,6 +37,18 @@ outputs:
 runs:
   using: composite
   steps:
+    - id: python
+      shell: bash
+      run: |
+        if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2> /dev/null; then
+          echo "is-too-old=true" >> "$GITHUB_OUTPUT"
+        fi
+    - id: setup
+      if: steps.python.outputs.is-too-old == 'true'
+      uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+      with:
+        python-version: "3.15"
+        update-environment: false # the job keeps its own Python
     - id: check
       shell: bash
       env:
@@ -52,10 +64,10 @@ runs:
         JOB_STATUS: ${{ job.status }}
         JOB_MATRIX: ${{ toJSON(matrix) }}
         JOB_CONTEXT: ${{ toJSON(job) }}
+        OWN_PYTHON: ${{ steps.setup.outputs.python-path }}
       run: |
-        if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 9))'; then
-          echo "::error::minigraph needs Python 3.9 or later. Add actions/setup-python before it."
-          exit 1
+        if [ -n "$OWN_PYTHON" ]; then # without its library, it may not start in a container
+          export LD_LIBRARY_PATH="$(dirname "$OWN_PYTHON")/../lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
         fi
         # The runner signals only this process when it cancels a step.
-        exec python3 -X utf8 "$GITHUB_ACTION_PATH/step.py"
+        exec "${OWN_PYTHON:-python3}" "$GITHUB_ACTION_PATH/step.py"

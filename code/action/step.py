@@ -94,7 +94,7 @@ def command_line(event: dict[str, Any], token: str) -> list[str]:
 
 def review(words: list[str]) -> Outcome:
     """Run minigraph. A report counts only if it agrees with the exit code."""
-    done = subprocess.run([sys.executable, "-X", "utf8", str(PROGRAM), *words], capture_output=True,
+    done = subprocess.run([sys.executable, str(PROGRAM), *words], capture_output=True,
                           stdin=subprocess.DEVNULL, encoding="utf-8", errors="replace")
     print(done.stderr, end="")
     verdict = next((word for sign, word in VERDICTS.items() if done.stdout.startswith(sign)), "")

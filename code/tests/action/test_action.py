@@ -46,7 +46,7 @@ class InJob(unittest.TestCase):
                      "IS_JOB_TOKEN": json.dumps(self.hub.user == JOB),
                      **{f"GITHUB_{name}": str(self.scratch / name) for name in texts},
                      **{f"INPUT_{name.upper()}": text for name, text in inputs.items()}}
-        done = subprocess.run([sys.executable, "-X", "utf8", self.scratch / "action/step.py"],
+        done = subprocess.run([sys.executable, self.scratch / "action/step.py"],
                               cwd=self.hub.clone, env=variables, capture_output=True)
         self.log = done.stdout.decode()
         self.assertNotIn("step.py", self.log)  # as a traceback of its own would
@@ -350,4 +350,5 @@ class TheInputs(InJob):
         self.assertNotIn("fatal", self.log)
 
     def test_none_is_pasted_into_a_script(self):
-        self.assertNotIn("${{", (ACTION / "action.yml").read_text().partition(" run:")[2])
+        scripts = re.findall(r" run: \|\n((?: {8}.*\n)+)", (ACTION / "action.yml").read_text())
+        self.assertEqual([False, False], ["${{" in each for each in scripts])

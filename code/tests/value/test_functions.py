@@ -22,9 +22,10 @@ class Texts(Values):
             length("q\u0301")  ->  1
             length("a\r\n")  ->  2
             [length("\u0cef"), length("\u1200")]  ->  [1,1]
-            length("\u0d15")  ->  open
-            length("\u0d00")  ->  open
-            length("\u11ff")  ->  open
+            [length("\u0d15"), length("\u0d00"), length("\u11ff")]  ->  [1,1,1]
+            length("\u0e0a\u0e37\u0e48\u0e2d")  ->  2
+            length("\U0001f468\u200d\U0001f469\u200d\U0001f467")  ->  1
+            length("\u0915\u094d\u0937")  ->  open
             length("\U0001f1e6")  ->  1
             length("\U0001f1ff\U0001f1e6\U0001f44d\U0001f3fd")  ->  2
             length("\U0001f600")  ->  1""")

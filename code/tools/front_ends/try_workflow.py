@@ -37,6 +37,13 @@ GITLAB_JOB = re.findall(r"(?s)```yaml\n(minigraph:\n.*?)```", MANUAL)[0]
 TERRAGRUNT_LINES = re.findall(r"(?s)```text\n(terragrunt .*?)```", MANUAL)[0]
 TERRAGRUNT_IN_CACHE = re.findall(r"`(terragrunt run .*?)`", MANUAL)[0]
 NO_SETUP = "{name: none, inputs: {tofu_wrapper: {}}, runs: {using: composite, steps: [{run: 'true', shell: bash}]}}"
+SETUP_PYTHON = re.findall(r"actions/setup-python@\w+", (ACTION / "action.yml").read_text() + MANUAL)
+FINDS_PYTHON = json.dumps({  # stands in for that action
+    "name": "python", "inputs": {"python-version": {}, "update-environment": {}},
+    "outputs": {"python-path": {"value": "${{ steps.find.outputs.path }}"}},
+    "runs": {"using": "composite",
+             "steps": [{"id": "find", "shell": "bash", "run": f'echo "path={sys.executable}" >> "$GITHUB_OUTPUT"'}]}})
+PYTHON_OF_RUNNER = os.environ.get("MINIGRAPH_OLDER_PYTHON", sys.executable)  # GitHub's runners have an older one
 SHOW_OUTPUTS = """\
         id: minigraph
       - if: always()
@@ -79,6 +86,8 @@ def store(trigger):
 class Runner(unittest.TestCase):
     """A repository on the stand-in, and a machine that runs its jobs."""
 
+    python = PYTHON_OF_RUNNER
+
     def setUp(self):
         holder = tempfile.TemporaryDirectory()
         self.addCleanup(holder.cleanup)
@@ -86,12 +95,12 @@ class Runner(unittest.TestCase):
         self.hub = GitHub(self.scratch)
         self.addCleanup(self.hub.close)
         copy_action(self.scratch / "ours/code", cases.compiled(CODE / "main.py"))
-        for name, text in (("setup/action.yml", NO_SETUP), ("bin/pipx", "#!/bin/sh\n")):
+        for name, text in (("setup/action.yml", NO_SETUP), ("python/action.yml", FINDS_PYTHON), ("bin/pipx", "#!/bin/sh\n")):
             (self.scratch / name).parent.mkdir()
             (self.scratch / name).write_text(text)
             (self.scratch / name).chmod(0o755)
         (self.scratch / "bin/minigraph").symlink_to(self.scratch / "ours/code/main.py")
-        (self.scratch / "bin/python3").symlink_to(sys.executable)
+        (self.scratch / "bin/python3").symlink_to(self.python)
         self.environment = {**self.hub.environment, "PATH": f"{self.scratch}/bin:{os.environ['PATH']}",
                             "ACT_DISABLE_VERSION_CHECK": "1", "CHECKPOINT_DISABLE": "1", "TG_TF_PATH": "tofu"}
 
@@ -107,6 +116,7 @@ class Runner(unittest.TestCase):
              "--no-cache-server", "--container-daemon-socket", "-", "--action-offline-mode",
              f"--local-repository=OWNER/minigraph@COMMIT={self.scratch}/ours",
              f"--local-repository=opentofu/setup-opentofu@v2={self.scratch}/setup",
+             *(f"--local-repository={each}={self.scratch}/python" for each in SETUP_PYTHON),
              *(f"--env={name}={value}" for name, value in self.hub.variables.items())],
             cwd=self.hub.clone, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
         records = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
@@ -143,6 +153,26 @@ class TheSchemas(unittest.TestCase):
     def test_the_action_and_the_job_for_gitlab_fit_theirs(self):
         for schema, text in (("github-actions", (ACTION / "action.yml").read_text()), ("gitlab-ci", GITLAB_JOB)):
             self.accepts(f"check-jsonschema --default-filetype yaml --builtin-schema vendor.{schema}", text)
+
+
+class ThePythonOfTheJob(Runner):
+
+    def run_with_version(self):
+        self.hub.push("main", {"main.tf": store('"a"')})
+        self.push({"main.tf": store('"b"')}, 0, WORKFLOW + '      - run: echo "the job has $(command -v python3)"\n')
+        self.assertIn(f"the job has {self.scratch}/bin/python3", self.log)
+
+    def test_runs_the_action_if_it_is_new_enough(self):
+        (self.scratch / "bin/python3").unlink()
+        (self.scratch / "bin/python3").symlink_to(sys.executable)
+        (self.scratch / "python/action.yml").write_text(FINDS_PYTHON.replace("echo ", "exit 9; echo "))
+        self.run_with_version()
+
+    def test_stays_as_it_was_if_the_action_gets_its_own(self):
+        (self.scratch / "bin/python3").unlink()
+        (self.scratch / "bin/python3").write_text("#!/bin/sh\nexit 1\n")
+        (self.scratch / "bin/python3").chmod(0o755)
+        self.run_with_version()
 
 
 class TheActionInAShallowClone(Runner):
