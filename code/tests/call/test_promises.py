@@ -1,4 +1,5 @@
 """What users of earlier releases had keeps working: what those stored, typed and wrote. Named after what they had."""
+import __future__
 import ast
 import json
 import os
@@ -126,7 +127,7 @@ class Stored(InStack):
         for node in ast.walk(tree):
             if isinstance(node, ast.Constant) and isinstance(node.value, str):
                 node.value = node.value.replace(" ", " so ")
-        reworded = compile(tree, "reworded", "exec")
+        reworded = compile(tree, "reworded", "exec", __future__.annotations.compiler_flag)  # as main.py has it
 
         def applies(file: str) -> None:
             with mock.patch.dict(vars(main)):

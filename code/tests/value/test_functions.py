@@ -118,7 +118,7 @@ class Formats(Values):
             format("%")  ->  error
             format("%[0]s", 1)  ->  error
             format("%5t", true)  ->  "true"
-            format("%3s", "\u0d15")  ->  open""")
+            format("%3s", "\u0d15\u0d4d")  ->  open""")
 
     def test_an_unknown_argument_leaves_the_start_known(self):
         self.check(r"""
