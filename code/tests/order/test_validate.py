@@ -70,7 +70,7 @@ class OneFile(InStack):
         self.assertNotIn("Plan", self.done("validate"))
 
     def test_its_help_says_what_is_not_checked(self) -> None:
-        self.assertIn("not argument types or values", self.done("validate", "-help"))
+        self.assertRegex(self.done("validate", "-help"), r"cannot check the names\sand types of arguments")
 
 
 class ModulesAndProviders(InStack):

@@ -423,9 +423,10 @@ class WhatIsValidPasses(Words):
                 self.lay_out(stack)
                 self.assertIn("Success!", self.done("validate"))
 
-    def test_one_resource_of_another_type_makes_validate_lenient(self):
+    def test_one_resource_of_another_type_makes_only_the_graphs_lenient(self):
         self.lay_out('variable "a" << description = upper("x") >> T a << for_each = ["a"] >> resource "x_y" "z" << >>')
-        self.done("validate")
+        self.done("order")
+        self.assertRegex(self.refused("validate"), '(?s)"description" must be a text.*Invalid for_each argument')
 
     def test_what_only_we_cannot_compute_is_a_warning(self):
         self.lay_out("locals << x = 1 / 0 >>")
