@@ -232,6 +232,15 @@ class AValueThatOnlyTheJobOfAPlanHas(InJob):
                          for form, told in self.outputs(self.planned(*parts))}
                 self.assertFalse([(form, each[0]) for form, each in found.items() if each])
 
+    def test_stays_hidden_in_a_module_that_the_change_removes(self):
+        self.commit({".gitignore": "local*\n*terraform.tfstate*\n", "main.tf": block('module "m"', 'source = "./m"'),
+                     "m/main.tf": replaced('for_each = toset([file("local.txt")])')})
+        self.files({"local.txt": CANARY})
+        self.done("apply")
+        self.commit({"main.tf": replaced()})
+        self.done("plan", "-out=local.tfplan")
+        self.assertEqual([], [form for form, told in self.outputs([]) if PIECE in told])
+
     def test_is_shown_once_a_commit_has_it(self):
         self.planned("local.v", {"v.tf": LOCAL}, {})
         for form, told in self.outputs([]):
