@@ -337,6 +337,14 @@ class AJournalThatOverridesTheStateOfAnotherBranch(AfterAKill):
         os.remove(self.path("terraform.tfstate"))
         self.assert_stops("apply")
 
+    def test_is_taken_for_this_branch_if_the_kill_has_emptied_the_file(self):
+        self.files({"terraform.tfstate": ""})
+        self.assertIn("2 destroyed", self.done("apply"))
+
+    def test_is_taken_for_this_branch_if_the_kill_has_cut_the_file_short(self):
+        self.files({"terraform.tfstate": self.of_main[:100]})
+        self.assertIn("3 destroyed", self.done("destroy"))
+
     def test_is_not_saved_by_a_plan_that_fails(self):
         self.root(thing("a", 'input = tonumber(var.v)') + block('variable "v"', 'default = "x"'))
         self.refused("apply")
