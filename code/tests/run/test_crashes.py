@@ -223,6 +223,22 @@ main.StateFile.write = truncate_and_die
             self.assertEqual(0, crash.run(self.directory, "refresh").status)
             crash.check_whole(self.directory)
 
+    def test_a_kill_between_journal_and_file_is_no_switch_of_branch(self) -> None:
+        def configure(name):
+            files = {"a": {"filename": f"out/{name}", "content": "a"}}
+            (self.directory / "main.tf.json").write_text(json.dumps({"resource": {"local_file": files}}))
+        configure("first")
+        crash.run(self.directory, "apply")
+        configure("old")
+        patch = ("write = main.StateFile.write\n"
+                 "main.StateFile.write = lambda file, text: "
+                 "os.kill(os.getpid(), signal.SIGKILL) if file.is_rewritten else write(file, text)")
+        self.assertEqual(-signal.SIGKILL, crash.run(self.directory, "apply", patch=patch).status)
+        configure("new")
+        ended = crash.run(self.directory, "apply")
+        self.assertEqual((0, ["new"]), (ended.status, os.listdir(self.directory / "out")), ended.stderr)
+        self.assertIn("which is older", ended.stderr)
+
     def test_a_recovery_that_dies_as_it_begins_its_own_journal(self) -> None:
         """The old journal holds the only word on three files until the new one is whole."""
         self.write(self.STACK)

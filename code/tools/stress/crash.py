@@ -145,20 +145,6 @@ def run(directory: Path, *arguments: str, kill: Moment | None = None, patch: str
     return Ended(code, stdout.decode(errors="replace"), stderr.decode(errors="replace"), time.perf_counter() - started)
 
 
-def run_as_advised(directory: Path, command: str, kill: Moment | None = None, patch: str = "") -> Ended:
-    """Run a command. If it stops at a journal that overrides an older state file, refresh and run it again.
-
-    A kill between the two writes of a save leaves just what git leaves when it restores the state file.
-    """
-    ended = run(directory, command, kill=kill, patch=patch)
-    said = " ".join(ended.stderr.split())
-    if ended.status != 1 or "which is older" not in said or "The journal may belong to another branch" not in said:
-        return ended
-    refreshed = run(directory, "refresh")
-    expect(refreshed.status == 0, "the advised refresh fails", refreshed)
-    return run(directory, command, kill=kill, patch=patch)
-
-
 def _become_minigraph(stdout: int, stderr: int, patch: str, arguments: list[str]) -> None:
     """Go on as a minigraph process, in a child that ends here."""
     status: Any = 70
@@ -395,7 +381,7 @@ def check_after_kill(directory: Path, log: str) -> None:
 
 def check_converges(directory: Path, only_data: bool) -> None:
     """Check that an apply succeeds, that nothing is left to do, and that state and disk agree."""
-    applied = run_as_advised(directory, "apply")
+    applied = run(directory, "apply")
     expect(applied.status == 0 and "Error" not in applied.stderr, "the following apply fails", applied)
     planned = run(directory, "plan", "-detailed-exitcode")
     expect(planned.status == 0 and "No changes." in planned.stdout, "the plan after it still wants changes", applied,
@@ -436,7 +422,7 @@ def check_with_terraform(directory: Path) -> None:
 
 def check_destroys(directory: Path) -> None:
     """Check that a destroy succeeds and leaves neither file nor object."""
-    destroyed = run_as_advised(directory, "destroy")
+    destroyed = run(directory, "destroy")
     expect(destroyed.status == 0 and "Error" not in destroyed.stderr, "the following destroy fails", destroyed)
     state = raw_state(directory)
     expect(state is not None and not state.get("resources"), "the state is not empty after destroy", destroyed)
@@ -474,8 +460,7 @@ class Campaign:
         early = self.draw.random() < 0.5
         moment = (Moment(self.draw.uniform(0, 0.02) + self.draw.choice((0, pause)), self.draw.randint(1, 40)) if early
                   else Moment(self.draw.uniform(0.05, self.usual + pause)))
-        patch = SLOW_WRITE.format(pause=pause) if pause else ""
-        ended = run_as_advised(self.directory, command, kill=moment, patch=patch)
+        ended = run(self.directory, command, kill=moment, patch=SLOW_WRITE.format(pause=pause) if pause else "")
         return ended, f"{moment}, slow write {pause}"
 
     def killed(self, command: str) -> bool:
@@ -547,7 +532,7 @@ class MovingCampaign(Campaign):
         if self.draw.random() < 0.3:
             return super().run_to_kill(command)
         number = self.draw.randint(1, self.draw.choice((12, 20, 60)))
-        return run_as_advised(self.directory, command, patch=DIE_AT_WRITE.format(number=number)), f"write {number}"
+        return run(self.directory, command, patch=DIE_AT_WRITE.format(number=number)), f"write {number}"
 
     def killed(self, command: str) -> bool:
         """Kill a command, and also check the names of the objects."""
