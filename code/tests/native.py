@@ -8,8 +8,11 @@ import re
 import shutil
 import subprocess
 import textwrap
+from pathlib import Path
 
 from support import InStack, drawn, write
+
+from baselines import make_repository
 
 SHORT = re.compile(r"terraform_(?:data|remote_state)\.")
 
@@ -67,7 +70,7 @@ class Committed(Stacks):
     def commit(self, texts):
         self.files(texts)
         if not os.path.exists(self.path(".git")):
-            self.git("init -q --template=")
+            make_repository(Path(self.directory))
         self.git("add -A")
         self.git("commit -qm next")
 

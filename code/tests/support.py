@@ -146,12 +146,12 @@ def unwrapped(text: str) -> str:
     return " ".join(text.split())
 
 
-def sampled[Input](inputs: Iterable[Input], count: int) -> list[Input]:
+def sampled[Input](inputs: Iterable[Input], count: int, seed: int | str = 1) -> list[Input]:
     """Return a seeded sample of the inputs of a law or a property, in their order. CI gets them all."""
     every = [*inputs]
     if IS_WHOLE or len(every) <= count:
         return every
-    return [every[at] for at in sorted(random.Random(1).sample(range(len(every)), count))]
+    return [every[at] for at in sorted(random.Random(seed).sample(range(len(every)), count))]
 
 
 def allowed(seconds: float) -> float:

@@ -1,23 +1,56 @@
 """The GitHub action's step, against a stand-in on loopback. try_workflow.py runs it with act."""
+import contextlib
+import functools
+import io
 import json
+import os
 import re
 import shutil
 import subprocess
 import sys
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import support
 import cases
+import runner
 from fake_github import ACTION, JOB, LOGIN, TOKEN, GitHub, bucket, copy_action
+
+sys.path.append(str(ACTION))
+import step  # noqa: E402
 
 GREEN = "<!-- minigraph -->\n### 🟢 This change passes"
 LOSS = {"main.tf": bucket("b")}
 RISK = {"main.tf": bucket("${var.name}") + 'variable "name" {}\n'}
 
 
+@functools.cache
+def hosted():
+    """Return the files of the repository with which each spec begins, and the event of its pull request."""
+    holder = support.temporary_directory()
+    hub = GitHub(Path(holder.name))
+    hub.push("main", {"main.tf": bucket("a"), "other/main.tf": bucket("x")})
+    hub.push("topic", {"new.tf": 'resource "terraform_data" "new" {}\n'})
+    hub.push("main", {"other/main.tf": bucket("y")})
+    hub.push("topic", {})
+    event = hub.pull_request()
+    hub.close()
+    files = {path.relative_to(hub.origin): path.read_bytes() for path in hub.origin.rglob("*") if path.is_file()}
+    holder.cleanup()
+    return files, json.dumps(event)
+
+
+def minigraph_in_process(command, **_):
+    """Stand in for subprocess.run, with which the step starts minigraph."""
+    directory, *words = command[2:]
+    return subprocess.CompletedProcess(command, *runner.Minigraph().run(directory.removeprefix("-chdir="), *words))
+
+
 class InJob(unittest.TestCase):
     """A harmless pull request, whose target has meanwhile renamed another bucket."""
+
+    has_processes = support.IS_WHOLE  # whether the step and minigraph run as in a job, and not in this process
 
     def setUp(self):
         holder = support.temporary_directory()
@@ -26,10 +59,28 @@ class InJob(unittest.TestCase):
         copy_action(self.scratch, cases.compiled(support.CODE / "main.py"))
         self.hub = GitHub(self.scratch)
         self.addCleanup(self.hub.close)
-        self.hub.push("main", {"main.tf": bucket("a"), "other/main.tf": bucket("x")})
-        self.hub.push("topic", {"new.tf": 'resource "terraform_data" "new" {}\n'})
-        self.hub.push("main", {"other/main.tf": bucket("y")})
-        self.push({})
+        files, event = hosted()
+        for name, data in files.items():
+            (self.hub.origin / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.hub.origin / name).write_bytes(data)
+        self.event = json.loads(event)
+        self.hub.check_out()
+
+    def replace_minigraph(self, code):
+        self.has_processes = True
+        (self.scratch / "main.py").write_text(code)
+
+    def run_step(self, variables):
+        """Return the exit code and the log."""
+        if self.has_processes:
+            done = subprocess.run([sys.executable, self.scratch / "action/step.py"],
+                                  cwd=self.hub.clone, env=variables, capture_output=True)
+            return done.returncode, done.stdout.decode()
+        log = io.StringIO()
+        with (mock.patch.dict(os.environ, variables, clear=True), contextlib.chdir(self.hub.clone),
+              mock.patch.object(step, "subprocess", mock.Mock(run=minigraph_in_process)),
+              contextlib.redirect_stdout(log), contextlib.redirect_stderr(log)):
+            return step.main(), log.getvalue()
 
     def push(self, texts, **checkout):
         self.hub.push("topic", texts)
@@ -46,14 +97,12 @@ class InJob(unittest.TestCase):
                      "IS_JOB_TOKEN": json.dumps(self.hub.user == JOB),
                      **{f"GITHUB_{name}": str(self.scratch / name) for name in texts},
                      **{f"INPUT_{name.upper()}": text for name, text in inputs.items()}}
-        done = subprocess.run([sys.executable, self.scratch / "action/step.py"],
-                              cwd=self.hub.clone, env=variables, capture_output=True)
-        self.log = done.stdout.decode()
+        status, self.log = self.run_step(variables)
         self.assertNotIn("step.py", self.log)  # as a traceback of its own would
         self.summary = (self.scratch / "STEP_SUMMARY").read_text("utf-8")
         outputs = dict(re.findall(r"(\w+)=(.*)", (self.scratch / "OUTPUT").read_text()))
         self.assertIn(Path(outputs["report"]).read_text("utf-8"), self.summary)
-        return done.returncode, outputs["verdict"]
+        return status, outputs["verdict"]
 
     def signs(self):
         """Return the first sign of each comment, which is ⏳ if it is out of date."""
@@ -104,6 +153,7 @@ class TheBase(InJob):
         self.assertEqual((2, "fail"), self.step())
 
     def test_without_a_login_the_token_fetches_it_and_is_not_stored(self):
+        self.has_processes = True  # so the log has what git says
         for branch in ("merge", "topic"):
             self.push({}, branch=branch, keeps_login=False)
             self.assertEqual((0, "pass"), self.step())
@@ -117,6 +167,7 @@ class TheBase(InJob):
         self.assertEqual(((3, "risk"), ""), (self.step(), self.signs()))
 
     def test_if_it_is_missing_the_step_says_what_to_add(self):
+        self.has_processes = True  # so the log has what git says
         self.hub.git("-C", str(self.hub.clone), "remote", "remove", "origin")
         self.assert_error("fetch-depth: 0")
         shutil.rmtree(self.hub.clone / ".git")
@@ -148,6 +199,7 @@ class TheBase(InJob):
         self.assertEqual(((2, "fail"), [GREEN]), (self.step(), self.hub.bodies()))
 
     def test_in_a_container_only_the_workspace_is_trusted_and_nothing_is_stored(self):
+        self.has_processes = True  # so the log has what git says
         (self.scratch / "elsewhere").mkdir()
         for workspace, verdict in ((self.hub.clone, "pass"), (self.scratch, "pass"), (self.scratch / "elsewhere", "error")):
             self.hub.variables.update(GIT_TEST_ASSUME_DIFFERENT_OWNER="1", GITHUB_WORKSPACE=str(workspace))
@@ -291,7 +343,7 @@ class TheComment(InJob):
         for code, words in ((f"print({GREEN.splitlines()[1]!a}); exit(137)", "has failed"),
                             ("1 / 0", "The check has crashed, and gave no verdict"),
                             ("os.kill(os.getppid(), 15); time.sleep(9)", "cancelled")):
-            (self.scratch / "main.py").write_text(f"import os, time; time.sleep(0.1); {code}")
+            self.replace_minigraph(f"import os, time; time.sleep(0.1); {code}")
             self.assert_error(words)
 
 
@@ -306,7 +358,7 @@ class TheInputs(InJob):
         self.assertEqual((0, "risk"), self.step(fail_on="risk", arguments="-fail-on=fail"))
 
     def test_what_fails_is_never_left_to_the_default_of_the_check(self):
-        (self.scratch / "main.py").write_text("import sys; exit('|'.join(sys.argv))")
+        self.replace_minigraph("import sys; exit('|'.join(sys.argv))")
         for text, option in (("", "risk"), ("risk", "risk"), ("fail", "fail")):
             self.step(fail_on=text)
             self.assertIn(f"|-fail-on={option}|", self.log)
@@ -331,10 +383,11 @@ class TheInputs(InJob):
                                   ("directory", "gone", "`directory`"), ("plans", ".", "no plan"),
                                   ("arguments", "'", "quote"), ("arguments", "-json", "Markdown"),
                                   ("arguments", "-help", "has failed")):
+            self.has_processes = support.IS_WHOLE or name == "directory"  # of which git complains
             self.assert_error(words, **{name: text})
 
     def test_they_reach_the_check_as_text_and_the_token_does_not(self):
-        (self.scratch / "main.py").write_text(
+        self.replace_minigraph(
             "import os, sys; exit('|'.join([*sys.argv, os.getenv('INPUT_TOKEN', 'none')]))")
         self.step(plans="$(a) b\n::notice::c", get="True", arguments="-var 'a=$HOME; b'\n*")
         stopped = re.match(r"(?s)::stop-commands::(\w+)\n(.*)\n::\1::\n", self.log)[2]
@@ -342,6 +395,7 @@ class TheInputs(InJob):
         self.assertNotIn("$HOME", self.hub.bodies()[0])
 
     def test_the_name_of_a_branch_stays_text(self):
+        self.has_processes = True  # so the log has what git says
         name = "-$(a);'b\""
         self.hub.git("update-ref", f"refs/heads/{name}", "main")
         self.push({}, branch="topic")

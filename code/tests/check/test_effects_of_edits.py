@@ -3,6 +3,7 @@ import re
 
 from check.effects import BACKEND, Effects, bucket
 from native import block
+from support import sampled
 
 STAGE = block('variable "stage"', 'default = "dev"')
 NAMES = block("locals", 'names = { dev = "d", prod = "«a¦b»" }')
@@ -11,9 +12,9 @@ NAMES = block("locals", 'names = { dev = "d", prod = "«a¦b»" }')
 class AnEditThatNoRunMeets(Effects):
 
     def test_it_is_a_risk_however_its_row_is_chosen(self):
-        for default, key in (("false", 'var.v ? "prod" : "dev"'), ("0", '["dev", "prod"][var.v]'), ('"DEV"', "lower(var.v)"),
-                             ('{ stage = "dev" }', "var.v.stage"), ('["dev"]', "var.v[0]"),
-                             ('"dev-eu"', 'split("-", var.v)[0]'), ("null", 'coalesce(var.v, "dev")')):
+        for default, key in sampled((("false", 'var.v ? "prod" : "dev"'), ("0", '["dev", "prod"][var.v]'),
+                                     ('"DEV"', "lower(var.v)"), ('{ stage = "dev" }', "var.v.stage"), ('["dev"]', "var.v[0]"),
+                                     ('"dev-eu"', 'split("-", var.v)[0]'), ("null", 'coalesce(var.v, "dev")')), 2):
             text = block('variable "v"', f"default = {default}") + NAMES + bucket(f"local.names[{key}]")
             self.assertEqual("risk", self.verdict(text), key)
 

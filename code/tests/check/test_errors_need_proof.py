@@ -1,5 +1,6 @@
 """Code is invalid only if the language makes it so, and a comment accepts an error that we get wrong."""
 from native import Committed, Edited, block
+from support import sampled
 
 BACKEND = block("terraform", block('backend "s3"', 'key = "k"'))
 SERVICE = block("acme_service.a", 'search = { size = 1, hot = { zones = 2 } }', 'tags = { team = "a" }',
@@ -58,7 +59,7 @@ class ACommentAcceptsAnError(Committed):
         return self.reviewed({"main.tf": BACKEND + bucket(name) + text})[1]["verdict"]
 
     def test_it_needs_the_rule_and_a_reason_and_hides_no_loss(self):
-        for rule, texts in self.WRONG.items():
+        for rule, texts in sampled(self.WRONG.items(), 2):
             for text in texts:
                 for words in ("It plans.", f"rule={rule}", f"rule={rule} REASON"):
                     self.assertEqual("fail", self.verdict(f"# minigraph:ignore {words}\n{text}"), words)

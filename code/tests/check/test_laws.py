@@ -100,7 +100,7 @@ class EachLawCanFail(unittest.TestCase):
             self.assertTrue(cross.faults_of("old-faults", old, 1))
 
     def test_at_a_check_that_passes_the_second_time(self):
-        for law in ("neighbours", "jobs", "idle-files", "plans"):
+        for law in sampled(("neighbours", "jobs", "idle-files", "plans"), 2):
             real, statuses = main.main, iter([2] * (law != "neighbours"))
             with mock.patch.object(main, "main", lambda words, real=real, left=statuses: min(real(words), next(left, 0))):
                 self.assertTrue(cross.faults_of(law, LOSS, 1), law)

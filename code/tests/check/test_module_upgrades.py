@@ -207,7 +207,7 @@ class ADownloadIsWeighedLikeALocalCopy(Upgrading):
               'file("${path.module}/${data.aws_region.r.name}.txt")', "random_id.r.hex")
 
     def test_a_changed_file_stops_only_where_its_reader_names_something_stateful(self):
-        for value in self.VALUES[4:7]:
+        for value in sampled(self.VALUES[4:7], 1):
             for line, passes in ((f"tags = {{ a = {value} }}", True), (f"bucket = {value}", False)):
                 module = self.READER + block("data.aws_region.r") + block("aws_s3_bucket.b", line)
                 module += block("modtm_telemetry.t", line)
@@ -319,8 +319,8 @@ class ALineThatWouldNotKeepThingsIsNotOffered(Upgrading):
             self.assertNotIn("other defaults", self.upgrade(module + other))
 
     def test_terragrunt_would_pass_it_as_text(self):
-        for default, kind in (('["«a¦b»"]', "list(string)"), ("«true¦false»", "bool"), ("{ a = «1¦2» }", "any"),
-                              ("«1¦2»", "number")):
+        for default, kind in sampled((('["«a¦b»"]', "list(string)"), ("«true¦false»", "bool"), ("{ a = «1¦2» }", "any"),
+                                      ("«1¦2»", "number")), 1):
             for line in ("", f"type = {kind}"):
                 module = block('variable "it"', line, f"default = {default}") + block("aws_s3_bucket.a",
                                                                                       "bucket = jsonencode(var.it)")

@@ -1,6 +1,7 @@
 """The check: everyday edits pass, while their dangerous twins are still stopped."""
 from check.effects import Effects, bucket
 from native import Edited, block
+from support import sampled
 
 
 class ADataSourceThatReadsAChangedFile(Effects):
@@ -95,7 +96,7 @@ class AKeyOfAnOutput(Edited):
         self.assertEqual("risk", self.with_use('«prod = "b"¦»', '"b"\ntags = { a = SITE[terraform.workspace] }'))
 
     def test_reaches_its_own_readers_and_those_of_the_whole(self):
-        for keys in self.EDITS:
+        for keys in sampled(self.EDITS, 3):
             for use in ('try(SITE.k, "x")', 'lookup(SITE, "k", "x")', "jsonencode(SITE)", 'join("", keys(SITE))',
                         "length(SITE)", 'merge({ k = "x" }, SITE).k', "SITE[terraform.workspace]", 'can(SITE.k) ? "a" : "b"'):
                 self.assertEqual("risk", self.with_use(keys, use), (keys, use))

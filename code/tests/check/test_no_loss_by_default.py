@@ -9,7 +9,7 @@ from functools import partial
 from unittest import mock
 
 from native import ROOT_MODULE, Committed, block
-from support import unwrapped
+from support import sampled, unwrapped
 
 BUCKET = block("aws_s3_bucket.a", 'bucket = "photos"')
 
@@ -82,7 +82,7 @@ class TwinsAmongTfvarsFiles(Changing):
         self.commit({"main.tf": self.CODE, **{file: self.values(file, name="same")[file] for file in twins}})
 
     def test_a_loss_in_each_of_them_stops_and_a_harmless_edit_passes(self):
-        for twins in self.TWINS:
+        for twins in sampled(self.TWINS, 2):
             self.begin(twins)
             for file in twins:
                 self.assertIn(self.status(self.values(file, name="other")), (2, 3), file)
@@ -170,15 +170,16 @@ class AGeneratedTerragruntStack(Changing):
 
     def test_an_edit_of_what_the_unit_reads_in_its_copy_stops(self):
         reading = self.SOURCE + "inputs = %s\n"
-        for files in ({**self.OWN, "units/db/terraform.tfvars": 'name = "«a¦b»"\n'},
-                      {**self.OWN, "units/db/a.auto.tfvars.json": '{"name": "«a¦b»"}'},
-                      {**self.CALLING, "units/db/terragrunt.hcl": reading % 'yamldecode(file("${get_terragrunt_dir()}/n.yaml"))',
-                       "units/db/n.yaml": "name: «a¦b»\n"},
-                      {**self.CALLING, "units/db/terragrunt.hcl": reading % 'read_terragrunt_config("n.hcl").locals',
-                       "units/db/n.hcl": 'locals { name = "«a¦b»" }\n'},
-                      {**self.CALLING, "modules/db/main.tf": self.CODE % 'file("${path.module}/n.txt")',
-                       "units/db/n.txt": "«a¦b»"},
-                      {**self.CALLING, "units/db/extra.tf": block("aws_iam_role.a", 'description = "«a¦b»"')}):
+        for files in sampled(({**self.OWN, "units/db/terraform.tfvars": 'name = "«a¦b»"\n'},
+                              {**self.OWN, "units/db/a.auto.tfvars.json": '{"name": "«a¦b»"}'},
+                              {**self.CALLING, "units/db/terragrunt.hcl":
+                                   reading % 'yamldecode(file("${get_terragrunt_dir()}/n.yaml"))',
+                               "units/db/n.yaml": "name: «a¦b»\n"},
+                              {**self.CALLING, "units/db/terragrunt.hcl": reading % 'read_terragrunt_config("n.hcl").locals',
+                               "units/db/n.hcl": 'locals { name = "«a¦b»" }\n'},
+                              {**self.CALLING, "modules/db/main.tf": self.CODE % 'file("${path.module}/n.txt")',
+                               "units/db/n.txt": "«a¦b»"},
+                              {**self.CALLING, "units/db/extra.tf": block("aws_iam_role.a", 'description = "«a¦b»"')}), 2):
             self.assertNotIn(0, self.statuses(files), files)
 
     def test_a_new_tfvars_file_counts_although_an_old_copy_lacks_it(self):

@@ -3,6 +3,7 @@ import re
 
 from check.planning import LOWER, NAME, OLD_BUCKET, VARIABLES, Planning, backend, shown
 from native import ROOT_MODULE, block
+from support import sampled
 
 
 class Covering(Planning):
@@ -74,10 +75,10 @@ class PlansCoverAStack(Covering):
             self.assertEqual("pass", self.verdict(plans), plans)
 
     def test_but_not_if_one_only_mentions_it(self):
-        for plans in ({"prod-dr.json": "a"}, {"plan-fix-prod-names/a.json": "a"}, {"prod.json": "dev"},
-                      {"a.json": shown("dev", owner="production")}, {"dev.json": "dev", "prod-dr.json": "prod-dr"},
-                      {"a.json": shown("pr-12", owner="production")},
-                      {"a.json": "pre-prod"}, {"app/dev/a.json": "dev", "app/prod/a.json": "dev"}):
+        for plans in sampled(({"prod-dr.json": "a"}, {"plan-fix-prod-names/a.json": "a"}, {"prod.json": "dev"},
+                              {"a.json": shown("dev", owner="production")}, {"dev.json": "dev", "prod-dr.json": "prod-dr"},
+                              {"a.json": shown("pr-12", owner="production")},
+                              {"a.json": "pre-prod"}, {"app/dev/a.json": "dev", "app/prod/a.json": "dev"}), 3):
             self.assertEqual("risk", self.verdict(plans), plans)
 
     def test_if_nothing_shows_a_second_state(self):

@@ -7,7 +7,7 @@ from unittest import mock
 import re
 
 from native import Committed, Edited, block
-from support import main, run
+from support import main, run, sampled
 
 BUCKET = block("aws_s3_bucket.logs", 'bucket = "logs"')
 OTHER = block("terraform_data.other")
@@ -41,7 +41,7 @@ class ADeletedDatabaseIsNeverPassedInSilence(Committed):
 
     def test_wherever_the_stack_lies_however_its_inputs_arrive_and_from_wherever_one_asks(self):
         chance, top = random.Random(40), self.directory
-        for number in range(16):
+        for number in sampled(range(16), 4):
             self.directory = os.path.join(top, str(number))
             home = chance.choice([".", "live/db", "envs/test", "examples/db", ".infra", "modules/live", "net/inner"])
             before, after = (self.layouts(home, names)[number % 8] for names in ('["a", "orders"]', '["a"]'))

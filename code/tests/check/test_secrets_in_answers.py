@@ -4,6 +4,7 @@ import os
 from check.effects import BACKEND, bucket
 from native import block
 from tables import Checked
+from support import sampled
 
 
 class OneIdeaOfASecret(Checked):
@@ -33,7 +34,7 @@ class OneIdeaOfASecret(Checked):
                    block("gitlab_project_variable.v", 'key = "DB_PASS"', "value = WORD"),
                    block('output "o"', "value = WORD", "sensitive = true"),
                    block("aws_db_instance.db", 'for_each = { a = WORD }', "password = each.value"))
-        for holder in holders:
+        for holder in sampled(holders, 3):
             for word in ("madeup1", "madeup«1¦2»"):
                 printed = self.printed(holder.replace("WORD", f'"{word}"') + server(word))
                 self.assertIn("aws_instance.app", printed)
@@ -59,8 +60,8 @@ class OneIdeaOfASecret(Checked):
 
     def test_the_value_of_a_ci_variable_is_hidden_whatever_its_name(self):
         # The value is short, but has a sign that the random name of a temporary directory cannot have.
-        for kind in ("github_actions_variable", "github_actions_environment_variable", "gitlab_project_variable",
-                     "circleci_environment_variable", "tfe_variable"):
+        for kind in sampled(("github_actions_variable", "github_actions_environment_variable", "gitlab_project_variable",
+                             "circleci_environment_variable", "tfe_variable"), 2):
             for text in (block(f"{kind}.v", 'value = "q+«1¦2»"'),
                          block(f"{kind}.v", "value = local.a") + block("locals", 'a = "q+«1¦2»"')):
                 self.assertIn(f"{kind}.v", self.printed(text))

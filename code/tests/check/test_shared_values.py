@@ -23,7 +23,7 @@ class TheAnswerIsTheSameWithoutSharing(unittest.TestCase):
         self.assertEqual([], [*filter(sharing.differs_on_baseline, sampled(paths, 5))])
 
     def test_on_random_repositories(self):
-        self.assertEqual([], [*filter(sharing.differs_on_draw, random.Random(1).sample(range(1000), 6))])
+        self.assertEqual([], [*filter(sharing.differs_on_draw, sampled(random.Random(1).sample(range(1000), 6), 2))])
 
     def test_on_sensitive_unknown_and_similar_values(self):
         module = block('variable "v"') + "".join(
@@ -72,7 +72,7 @@ class OpenPartsAreWeighedTogether(unittest.TestCase):
                 self.assertEqual(together + 8, sharing.counted_work()["forecasts"])
 
     def test_the_answer_is_that_of_weighing_each(self):
-        for seed in range(8):
+        for seed in sampled(range(8), 2):
             with self.case(random.Random(seed).choices(self.KINDS[:3 + seed], k=6)):
                 self.assertFalse(sharing.differs(["-since=HEAD"]), seed)
 

@@ -3,7 +3,7 @@ from itertools import product
 
 from check.advice import Following
 from native import ROOT_MODULE, block, lock
-from support import unwrapped
+from support import sampled, unwrapped
 
 LOCKED = lock("azurerm", "4.81.0")
 
@@ -59,7 +59,7 @@ class AnOwnNameIsNoUse(Stopping):
 class WhatIsInAStorageAccountGoesWithIt(Stopping):
 
     def test_by_id_or_by_name(self):
-        for kind, key, locked in product(("container", "share", "queue", "table"), ("id", "name"), ({}, LOCKED)):
+        for kind, key, locked in sampled(product(("container", "share", "queue", "table"), ("id", "name"), ({}, LOCKED)), 3):
             child = block(f"azurerm_storage_{kind}.a", 'name = "a"', f"storage_account_{key} = azurerm_storage_account.a.{key}")
             self.verdict(block("azurerm_storage_account.a", 'name = "«one¦two»"') + child, **locked)
             self.assertEqual(["data-loss"] * 2, [each["rule"] for each in self.answer["findings"]], (kind, key))

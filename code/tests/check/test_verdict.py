@@ -41,12 +41,12 @@ class OneVerdict(Committed):
         before = {"a/main.tf": BUCKET, "a/terragrunt.hcl": block("dependencies", 'paths = ["../b"]'),
                   "b/main.tf": remote("1.0.0"), "b/terragrunt.hcl": "inputs = {}"}
         self.commit(before)
-        for name, text, verdict in (("a/main.tf", BUCKET + block("terraform_data.a"), "pass"),
-                                    ("b/main.tf", remote("2.0.0"), "risk"),
-                                    ("a/main.tf", block("aws_s3_bucket.a", 'bucket = "b"'), "fail"),
-                                    ("a/main.tf", block("aws_s3_bucket.a", "bucket = var.none"), "fail"),
-                                    ("b/terragrunt.hcl", "inputs = {", "fail"),
-                                    ("b/terragrunt.hcl", block("dependencies", 'paths = ["../a"]'), "fail")):
+        for name, text, verdict in sampled((("a/main.tf", BUCKET + block("terraform_data.a"), "pass"),
+                                            ("b/main.tf", remote("2.0.0"), "risk"),
+                                            ("a/main.tf", block("aws_s3_bucket.a", 'bucket = "b"'), "fail"),
+                                            ("a/main.tf", block("aws_s3_bucket.a", "bucket = var.none"), "fail"),
+                                            ("b/terragrunt.hcl", "inputs = {", "fail"),
+                                            ("b/terragrunt.hcl", block("dependencies", 'paths = ["../a"]'), "fail")), 2):
             self.files({**before, name: text})
             self.assertEqual({verdict}, self.verdicts(), text)
 

@@ -44,7 +44,7 @@ class AStopStaysAStop(Following):
                              old)
 
     def test_when_another_root_module_hands_it_over(self):
-        for module, kind, old, new in drawn_edits(1):
+        for module, kind, old, new in sampled(drawn_edits(1), 2):
             edit = f"«{old}¦{new}»"
             text = f"jsonencode({edit})" if "(" in kind else edit
             for admin in (handed("it", text, f"hcl = {str('(' in kind).lower()}"), handed("TF_VAR_it", text, category="env"),

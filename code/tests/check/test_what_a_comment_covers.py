@@ -132,7 +132,7 @@ class TheMarkStays(Accepted):
             self.assertEqual("pass", self.edited("name = ", "  name    =  ", *texts)["verdict"])
 
     def test_after_an_edit_of_something_else_and_a_rebase(self):
-        for text in self.STOPS:
+        for text in sampled(self.STOPS, 2):
             self.accept(block("aws_vpc.v", "tags = { a = 1 }") + text)
             self.assertEqual("pass", self.edited("a = 1", "a = 2")["verdict"], text)
             pushed = Path(self.path("app/main.tf")).read_text()
@@ -149,7 +149,7 @@ class TheMarkStays(Accepted):
         self.assertEqual("pass", self.edited("a = 1", "a = 2")["verdict"])
 
     def test_in_another_clone_and_from_the_directory_of_the_stack(self):
-        for text in self.STOPS:
+        for text in sampled(self.STOPS, 2):
             self.accept(text)
             with temporary_directory() as other:
                 shutil.copytree(self.directory, f"{other}/clone")
@@ -217,7 +217,7 @@ class OnlyTheFingerprintCounts(Accepted):
             self.assertEqual("pass", self.verdict(f"«¦{printed}\n»" + renamed("a")), version)
 
     def test_one_that_does_not_match_has_expired_whatever_its_version_and_filters(self):
-        for words in ("rule=data-loss", "rule=unknown-type", "block=aws_s3_bucket.a", ""):
+        for words in sampled(("rule=data-loss", "rule=unknown-type", "block=aws_s3_bucket.a", ""), 2):
             for version in ("", ":v4", ":v8"):
                 self.assertEqual("fail", self.verdict(earlier(words, 1, version) + renamed("a")))
                 self.assertIn("app/main.tf:1 has expired", self.printed())
@@ -309,12 +309,12 @@ class OneDecision(Accepted):
     def test_takes_one_paste(self):
         stacks = [f"s{number}" for number in range(9)]
         shared = block("locals", 'name = "«a¦b»"')
-        for texts in ({"modules/m/main.tf": LOSS, **{f"{name}/main.tf": CALL for name in stacks}},
-                      {f"{name}/main.tf": MAJOR + bucket('"a"') for name in stacks},
-                      {f"{name}/main.tf": REMOTE for name in stacks}, {f"{name}/terragrunt.hcl": UNIT for name in stacks},
-                      {"app/main.tf": BACKEND + "«" + "".join(block(f"aws_s3_bucket.{name}") for name in stacks) + "¦»"},
-                      {"app/main.tf": BACKEND + shared + bucket("local.name") + block("acme_thing.a", "size = local.name")
-                       + block('output "o"', "value = local.name"), "web/main.tf": READER}):
+        for texts in sampled(({"modules/m/main.tf": LOSS, **{f"{name}/main.tf": CALL for name in stacks}},
+                              {f"{name}/main.tf": MAJOR + bucket('"a"') for name in stacks},
+                              {f"{name}/main.tf": REMOTE for name in stacks}, {f"{name}/terragrunt.hcl": UNIT for name in stacks},
+                              {"app/main.tf": BACKEND + "«" + "".join(block(f"aws_s3_bucket.{name}") for name in stacks) + "¦»"},
+                              {"app/main.tf": BACKEND + shared + bucket("local.name") + block("acme_thing.a", "size = local.name")
+                               + block('output "o"', "value = local.name"), "web/main.tf": READER}), 2):
             answer = self.change(texts)
             self.assertEqual(1, len(offers_in(answer)), texts)
             self.assertLess(len(offers_in(answer)[0]), 220)

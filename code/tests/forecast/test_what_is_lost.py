@@ -1,6 +1,6 @@
 """Which objects are lost for good when they are destroyed, and what the answer calls that."""
 from native import block
-from support import main
+from support import main, sampled
 from tables import Specs, planned
 
 IGNORED = "lifecycle { ignore_changes = [value] }"
@@ -184,7 +184,7 @@ class AGuard(Losses):
         guards = [(line.partition(" ")[0], path) for line in main.TYPE_TABLE.splitlines() if "| guarded " in line
                   for path in main.fields_in(line)["guarded"]]
         self.assertIn(("talos_machine", "on_destroy.reset"), guards)
-        for kind, path in guards:
+        for kind, path in sampled(guards, 20):
             setting = path.replace(".", " = { ") + " = true" + " }" * path.count(".")
             lost = "data" if kind.startswith("databricks_") else "a data disk"
             with self.subTest(kind=kind, guard=path):

@@ -4,6 +4,7 @@ import re
 
 from logs.explaining import Explaining
 from native import ROOT_MODULE, block
+from support import sampled
 
 HELD = "Once this error is fixed, "
 FIRST = "lifecycle { create_before_destroy = true }"
@@ -36,7 +37,7 @@ class AfterAnEdit(Explaining):
 class TheLossComesFirst(AfterAnEdit):
 
     def test_the_advised_undo_keeps_the_object_whatever_error_has_guarded_it(self):
-        for text, error, lost in (
+        for text, error, lost in sampled((
                 (BUCKET, NOT_EMPTY, "aws_s3_bucket.a"),
                 (f"«{side(BUCKET, 1).removeprefix(ROOT_MODULE)}¦»", NOT_EMPTY, "aws_s3_bucket.a"),
                 (DATABASE, "aws_db_instance.a: Destroying...\nError: deleting it: disable deletion protection\n",
@@ -45,7 +46,7 @@ class TheLossComesFirst(AfterAnEdit):
                 (DATABASE.replace("@", FIRST), TAKEN, "aws_db_instance.a"),
                 (DATABASE.replace("@", "lifecycle { prevent_destroy = true }"),
                  "Error: Instance cannot be destroyed\n  with aws_db_instance.a,\n", "aws_db_instance.a"),
-                (CLUSTER, UNREACHABLE, "aws_eks_cluster.a")):
+                (CLUSTER, UNREACHABLE, "aws_eks_cluster.a")), 2):
             told = self.after(text, error)
             first_advice = told.partition("-> T")[2]
             self.assertRegex(told.partition("-> T")[0], f"{HELD}{lost} is (replaced|destroyed).* would be lost")

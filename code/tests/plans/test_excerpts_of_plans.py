@@ -15,7 +15,7 @@ def printed(heading, *lines):
 class PlansOfOpenTofu(CutAtEachLine, Stacks):
 
     def test_no_cut_gives_another_cause(self):
-        for case in map(json.loads, sampled((RECORDED / "printed_plans.jsonl").read_text().splitlines(), 25)):
+        for case in map(json.loads, sampled((RECORDED / "printed_plans.jsonl").read_text().splitlines(), 2)):
             with self.subTest(case["name"]):
                 self.files({"m/main.tf": "", **case["files"], "plan.txt": case["plan"]})
                 self.assertNotIn("lacks", self.done("why", "-plan=plan.txt"))

@@ -20,7 +20,7 @@ import cases
 import differential
 from differential import Config, Move
 
-STACKS = int(os.environ.get("MINIGRAPH_PROPERTIES", "8"))  # CI asks for more
+STACKS = int(os.environ.get("MINIGRAPH_PROPERTIES", "3"))  # CI asks for more
 
 # --- the rules once more, sharing nothing with main.py --------------------------------
 # needs({"resource": {"terraform_data": {"b": {"input": "${terraform_data.a.id}"}, "a": {}}}})

@@ -5,7 +5,7 @@ import re
 import unittest
 from unittest import mock
 
-from support import FIXTURES, deps, main, run
+from support import FIXTURES, deps, main, run, sampled
 
 import measure_layout
 
@@ -127,7 +127,7 @@ class Edges(unittest.TestCase):
                               [(slot.node, slot.column) for slot in slots if slot.kind is main.SlotKind.LANE])
 
     def test_none_runs_through_a_box_whatever_the_frames_and_the_cycles(self):
-        for seed in range(45):
+        for seed in sampled(range(45), 10):
             drawn = random_graph(seed)
             picture = measure_layout.read_svg(main.render_svg(drawn))
             self.assertEqual(sum(map(len, drawn.deps.values())), len(picture.edges))
@@ -161,7 +161,7 @@ class Frames(unittest.TestCase):
         def overlap(one, other):
             return (one.left < other.left + other.width and other.left < one.left + one.width
                     and one.top < other.top + other.height and other.top < one.top + one.height)
-        for seed in range(120):
+        for seed in sampled(range(120), 24):
             graph = random_graph(seed).deps
             frames = {node: tuple(main.module_paths(node)) for node in graph}
             layout = main.column_layout(graph, {node: 8 * len(node) for node in graph}, frames, lambda frame: 100)

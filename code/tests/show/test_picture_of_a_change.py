@@ -47,7 +47,7 @@ class TheSvgAndThePage(Following):
         return {name: (int(wave or 0), int(left), color) for color, name, left, wave in found}
 
     def test_both_have_the_waves_of_order_whatever_data_sources_lie_between(self):
-        for seed in range(8):
+        for seed in sampled(range(8), 2):
             draw = random.Random(seed)
             names = [f"{draw.choice(['', 'data.'])}x_y.n{at}" for at in range(10)]
             self.change({"main.tf": "".join(block(name, f"v = [{', '.join(draw.sample(names[:at], min(at, 1)))}]")

@@ -16,6 +16,7 @@ from pathlib import Path
 from unittest import mock
 
 import main
+from bytecode import MAIN, compiled
 from native import Committed, block
 from stacks.fetching import WithCache, WithLibrary, bucket, call
 from support import PATIENCE
@@ -148,7 +149,7 @@ class FromGit(WithLibrary):
     def test_two_runs_may_meet(self):
         self.compared(self.bump)
         command = [sys.executable, "-c", "import main; main.command()", "diff", "-get", "-json", "old", "new"]
-        environment = {**os.environ, "PYTHONPATH": os.path.dirname(main.__file__)}
+        environment = {**os.environ, "PYTHONPATH": os.path.dirname(compiled(MAIN))}
         runs = [subprocess.Popen(command, cwd=self.directory, env=environment, stdout=subprocess.PIPE,
                                  stderr=subprocess.DEVNULL) for _ in range(3)]
         self.assertEqual([BUCKET] * 3, [json.loads(each.communicate()[0])["changes"][0]["address"] for each in runs])
@@ -334,7 +335,7 @@ class WhenTheToolFails(WithCache):
         self.compared(self.BUMP)
         for number in (signal.SIGTERM, signal.SIGHUP, signal.SIGKILL):
             with subprocess.Popen([sys.executable, "-c", "import main; main.command()", "diff", "old", "new", "-get"],
-                                  cwd=self.directory, env={**os.environ, "PYTHONPATH": os.path.dirname(main.__file__)},
+                                  cwd=self.directory, env={**os.environ, "PYTHONPATH": os.path.dirname(compiled(MAIN))},
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
                 with open(self.outside / "alive") as pipe:  # it opens when a download has begun, and ends with the last
                     process.send_signal(number)

@@ -5,7 +5,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from support import CODE, temporary_directory
+from support import CODE, sampled, temporary_directory
 
 import release_check as tool
 
@@ -115,7 +115,7 @@ class TheLaws(WithClone):
         self.assertIn("ZeroDivisionError", self.remarks[-1])
 
     def test_so_does_that_of_another_read_only_command(self):
-        for name in ("order", "graph", "validate", "diff"):
+        for name in sampled(("order", "graph", "validate", "diff"), 1):
             code, kinds = self.check(self.stand_in("present.py", "1 / 0", name))
             self.assertEqual((1, "traceback"), (code, kinds[0]))
             self.assertRegex(self.remarks[0], f": {name}.*ZeroDivisionError")

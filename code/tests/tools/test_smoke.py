@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 
 import bytecode
-from support import CODE, InStack, write
+from support import CODE, InStack, sampled, write
 
 from case_tools import write_files
 
@@ -110,7 +110,7 @@ class WhatOnlyTheStateHasIsNoDifference(Smoke):
 
     def test_an_orphan_or_a_deposed_object_stands_for_its_block_whatever_its_key(self):
         self.with_deleted_block()
-        for rest in (" (orphan)", "[0] (orphan)", r'[\"[::1] \\\" -> x\"] (orphan)', " (deposed 00000001)"):
+        for rest in sampled((" (orphan)", "[0] (orphan)", r'[\"[::1] \\\" -> x\"] (orphan)', " (deposed 00000001)"), 2):
             self.tofu_draws(f'{ITS_GRAPH}"[root] terraform_data.goes{rest}"')
             self.assertEqual((0, ["same .: 5 resources, 3 edges"]), self.smoke(), rest)
 

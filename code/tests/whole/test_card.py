@@ -1,14 +1,16 @@
 """What minigraph was ordered as, point by point. No figure is worth giving one of these up."""
-import ast
 import shutil
 import subprocess
 import sys
 import threading
 import unittest
+from pathlib import Path
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 from support import CODE, FIXTURES, InStack, deps, main
+
+from bytecode import compiled, main_tree
 
 TOP = CODE.parent
 
@@ -56,10 +58,9 @@ class TheRepository(unittest.TestCase):
 class TheProgram(InStack):
 
     def test_it_holds_the_whole_pipeline(self):
-        tree = ast.parse((CODE / "main.py").read_text(encoding="utf-8"))
         stages = {"load_config", "reference_target", "config_graph", "find_cycle", "plan_resource", "with_unknown_computed",
                   "apply_graph", "walk"}
-        self.assertEqual(set(), stages - {getattr(node, "name", "") for node in tree.body})
+        self.assertEqual(set(), stages - {getattr(node, "name", "") for node in main_tree().body})
         self.assertLessEqual({"local_file", "random_pet", "terraform_data", "time_sleep"}, set(main.PROVIDERS))
 
     def test_a_copy_of_it_runs_the_six_commands_with_nothing_but_the_standard_library(self):
@@ -82,9 +83,10 @@ class TheWalker(InStack):
 
     def test_a_command_that_walks_nothing_does_not_import_the_pool(self):
         self.stack({"terraform_data": {"a": {}}})
-        imports = python("-X", "importtime", str(CODE / "main.py"), "order", directory=self.directory).stderr
+        imports = python("-X", "importtime", compiled(CODE / "main.py"), "order", directory=self.directory).stderr
         self.assertEqual((True, False), ("json" in imports, "concurrent" in imports))
 
     def test_what_few_commands_need_is_not_imported_at_the_start(self):
-        found = python("-S", "-c", "import sys, main; print(*sys.modules)", directory=CODE).stdout.split()
+        found = python("-S", "-c", "import sys, main; print(*sys.modules)",
+                       directory=Path(compiled(CODE / "main.py")).parent).stdout.split()
         self.assertEqual({"json"}, {"base64", "difflib", "glob", "json", "textwrap"}.intersection(found))

@@ -3,7 +3,7 @@ import random
 import unittest
 from unittest import mock
 
-from support import allowed
+from support import allowed, sampled
 
 import fuzz
 
@@ -20,7 +20,7 @@ class DamagedFiles(unittest.TestCase):
     def test_a_hundred_inputs(self) -> None:
         """Configuration in both spellings, YAML, state, journal, and plans as files and as text."""
         with mock.patch.multiple(fuzz, SECONDS=allowed(fuzz.SECONDS), NATIVE_SECONDS=allowed(fuzz.NATIVE_SECONDS)):
-            self.assertEqual([], fuzz.check_range(self.sound, 1, range(100)))
+            self.assertEqual([], fuzz.check_range(self.sound, 1, sampled(range(100), 25)))
 
     def test_the_sound_files_are_accepted(self) -> None:
         """Every command works on the undamaged directories, so a refusal is due to the damage."""

@@ -14,10 +14,10 @@ from unittest import mock
 from documents.source_page import COPY, PAGE
 from support import CODE, FIXTURES, InStack, run
 
-from bytecode import compiled, main_code
+from bytecode import compiled, main_code, main_tree
 
 SOURCE = (CODE / "main.py").read_text(encoding="utf-8")
-TREE = ast.parse(SOURCE)
+TREE = main_tree()
 ENGINE = SOURCE.partition("\n# ### THE QUESTIONS")[0]
 RULES = {"=": "part", "-": "section"}
 

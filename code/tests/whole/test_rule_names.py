@@ -2,7 +2,9 @@
 import ast
 import unittest
 
-from support import CODE, main
+from support import main
+
+from bytecode import main_tree
 
 OF_ERRORS = {"not-made", "provider-settings"}  # facts about an error, which are no findings of a review
 PLACES = {"FindingFacts": 0, "finding_from": 1, "rule_named": 0}
@@ -16,10 +18,10 @@ def texts_in(node):
     return {node.value} if isinstance(node, ast.Constant) and node.value else set()
 
 
-def rule_names_in(source):
+def rule_names_in(tree):
     """Return the texts that some code gives a finding as its rule, or compares a rule with."""
     found = set()
-    for node in ast.walk(ast.parse(source)):
+    for node in ast.walk(tree):
         if isinstance(node, ast.Call) and getattr(node.func, "id", "") in PLACES and node.args:
             found |= texts_in(node.args[PLACES[node.func.id]])
         elif isinstance(node, ast.Compare) and getattr(node.left, "attr", "") == "rule":
@@ -32,9 +34,9 @@ def rule_names_in(source):
 class EachNameOfARuleHasItsRow(unittest.TestCase):
 
     def test_wherever_the_program_writes_one(self):
-        names = rule_names_in((CODE / "main.py").read_text(encoding="utf-8"))
+        names = rule_names_in(main_tree())
         self.assertEqual(OF_ERRORS, names - main.FINDING_RULES.keys() - main.RISK_RULES.keys())
         self.assertEqual(set(), main.FINDING_RULES.keys() - names)
 
     def test_a_misspelled_one_is_seen(self):
-        self.assertEqual({"lop", "renmed"}, rule_names_in('FindingFacts("lop"); a.rule in ("renmed",)'))
+        self.assertEqual({"lop", "renmed"}, rule_names_in(ast.parse('FindingFacts("lop"); a.rule in ("renmed",)')))

@@ -11,7 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 import support
-from support import CODE, FIXTURES, InStack, run, unwrapped
+from support import CODE, FIXTURES, InStack, run, sampled, unwrapped
 from windows import from_windows, held, main_on_windows, to_windows
 
 import baselines
@@ -74,7 +74,7 @@ class WhereGitChecksLinksOutAsFiles(unittest.TestCase):
         cases = [baselines.parse_case(path.read_text(encoding="utf-8")) for path in baselines.case_paths()]
         linked = [each for each in cases if any("-> " in text for text in each.files.values())]
         self.assertGreater(len(linked), 5)
-        for case in linked:
+        for case in sampled(linked, 5):
             with baselines.repository_of(case), on_windows(baselines):
                 baselines.git("add -A")
                 baselines.git("config core.symlinks false")

@@ -109,7 +109,7 @@ class GitHub(HTTPServer, Api):
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(scratch), "no_proxy": "*",
                             "GIT_CONFIG_NOSYSTEM": "1"}
         self.origin.mkdir(parents=True)
-        self.git("init", "-b", "main")
+        self.git("init", "-b", "main", "--template=")
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def close(self) -> None:
