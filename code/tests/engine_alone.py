@@ -4,7 +4,7 @@ import sys
 import unittest
 from pathlib import Path
 
-FOLDERS = ("tutorial", "read", "value", "order", "plan", "run", "call", "demo")
+FOLDERS = ("tutorial", "graph", "read", "value", "order", "plan", "run", "show", "call", "demo")
 
 if __name__ == "__main__":
     tests = Path(__file__).resolve().parent

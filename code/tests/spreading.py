@@ -24,7 +24,7 @@ import support
 import cases
 
 SPECS_IN_A_BATCH = 8
-QUICK_FOLDERS = ("tutorial.", "read.", "order.")  # these come first, so that a run shows progress at once
+QUICK_FOLDERS = ("tutorial.", "graph.", "read.", "order.")  # these come first, so that a run shows progress at once
 LONG_RUN = 1000  # specs
 NUMBER = struct.Struct("H")  # of a batch; the whole queue has to fit into a pipe
 

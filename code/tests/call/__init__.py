@@ -1,4 +1,4 @@
-"""The specs of CALL: commands, options and promises."""
+"""The specs of CALL: commands and options."""
 from spreading import spread  # which puts main.py and the tools on the path
 
 load_tests = spread(__name__)

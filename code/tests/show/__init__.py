@@ -1,4 +1,4 @@
-"""The specs of SHOW: text, JSON, Markdown and the page."""
+"""The specs of SHOW: plans, states and progress, as text and JSON."""
 from spreading import spread  # which puts main.py and the tools on the path
 
 load_tests = spread(__name__)

@@ -98,6 +98,23 @@ class Contents(unittest.TestCase):
         self.assertEqual(len(names), len(set(names)))
 
 
+class TheSpecs(unittest.TestCase):
+    FOLDERS = {"PICTURES": "page"}
+    OF_A_WHOLE_PART = {"check/baselines", "check/laws", "run/crashes", "run/processes"}
+
+    def test_a_file_is_named_after_a_section_of_the_part_that_its_folder_is_named_after(self) -> None:
+        sections, folder = set(), ""
+        for kind, name, _ in banners():
+            if kind == "part":
+                folder = self.FOLDERS.get(name, name.lower())
+            else:
+                sections.add(f"{folder}/{'_'.join(re.findall('[a-z]+', name.lower()))}")
+        folders = {each.partition("/")[0] for each in sections}
+        files = {f"{path.parent.name}/{path.stem.removeprefix('test_').partition('__')[0]}"
+                 for path in CODE.glob("tests/*/test_*.py") if path.parent.name in folders}
+        self.assertEqual(self.OF_A_WHOLE_PART, files - sections)
+
+
 class OneDirection(unittest.TestCase):
 
     def test_a_section_uses_only_names_from_itself_and_above_except_in_the_lesson(self) -> None:
