@@ -1,6 +1,7 @@
 """Each tool says what it does, the guide for developers names its folder, and no tool needs the specs."""
 import ast
 import re
+import sys
 import unittest
 
 from support import CODE
@@ -23,6 +24,13 @@ class TheTools(unittest.TestCase):
         guide = (CODE / "README.md").read_text(encoding="utf-8")
         names = {f"code/tools/{path.name}" if path.parent == CODE / "tools" else f"| `{path.parent.name}` |" for path in TOOLS}
         self.assertEqual([], [name for name in sorted(names) if name not in guide])
+
+    def test_the_first_tool_that_a_command_imports_stands_beside_it_as_no_other_is_on_the_path_yet(self):
+        for path in TOOLS:
+            text = path.read_text(encoding="utf-8")
+            own = [name for name in re.findall(r"(?m)^(?:from|import) (\w+)", text) if name not in sys.stdlib_module_names]
+            if own and text.startswith("#!"):
+                self.assertTrue([*path.parent.glob(f"{own[0]}*")], path.name)
 
     def test_none_imports_from_the_specs(self):
         specs = "|".join(path.stem for path in (CODE / "tests").iterdir() if path.stem.isalpha() and path.stem != "run")

@@ -29,6 +29,7 @@ from itertools import zip_longest
 from pathlib import Path
 from typing import NamedTuple
 
+import workshop  # noqa: F401
 import laws_of_reports
 
 CODE = Path(__file__).resolve().parents[2]
