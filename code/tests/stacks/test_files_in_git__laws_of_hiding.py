@@ -481,6 +481,14 @@ class WhatAJobWritesIntoATrackedFile(InJob):
         self.assert_hidden({"app/v.tf": VARIABLE + block(
             'data "terraform_remote_state" "r"', 'backend = "s3"', 'config = { bucket = "b", key = "${var.v}/b" }')})
 
+    def test_is_not_the_name_of_an_output_that_a_stack_reads(self):
+        backend = block("terraform", block('backend "s3"', 'bucket = "b"', 'key = "k"'))
+        reading = block('data "terraform_remote_state" "r"', 'backend = "s3"', 'config = { bucket = "b", key = "k" }')
+        self.assert_hidden({"other/main.tf": backend + block('output "a"', "value = 1"),
+                            "app/v.tf": reading + bucket('bucket = data.terraform_remote_state.r.outputs["FILL"]', name="b")})
+        told = self.done("why", "other") + self.done("graph", "-format=html")
+        self.assertEqual((False, True), (CANARY in told, "outputs: (hidden value 1)" in told))
+
     def test_is_not_the_path_of_a_dependency(self):
         self.assert_hidden({"app/terragrunt.hcl": block('dependency "d"', 'config_path = "../FILL"')})
 
