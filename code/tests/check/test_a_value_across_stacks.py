@@ -355,6 +355,13 @@ class AnEditReachesTheStacksBehind(Across):
         self.assertEqual([".", "app"], [main.slashed.relpath(call.args[0].new.top, os.path.realpath(self.directory))
                                         for call in compared.call_args_list])
 
+    def test_and_searches_the_repository_for_pipelines_once_for_all_readers(self):
+        self.stacks(self.NET_ID, **{f"app{at}": self.APP for at in range(6)})
+        self.edit()
+        with mock.patch.object(main, "files_like", side_effect=main.files_like) as searched:
+            self.assertEqual(6, self.review().out.count("1 to replace"))
+        self.assertLessEqual(searched.call_count, 4)
+
     def test_whose_state_is_in_a_bucket_that_it_replaces(self):
         self.commit({"base/main.tf": block("aws_s3_bucket.a", 'bucket = "states"'), "app/main.tf": stack("app")})
         self.assertIn("the state of app", self.done("why", "aws_s3_bucket.a"))
