@@ -40,6 +40,10 @@ class TheData(Page):
         self.root(block('module "m"', 'source = "./m"') + block("x_y.a"), m="".join(block(f"x_y.n{at}") for at in range(161)))
         self.assertEqual([["", "all modules", "module.m"], [""]], [self.data(*words)["pictures"] for words in ([], ["-full"])])
 
+    def test_an_open_module_is_known_but_lists_nothing_as_each_around_it_would_repeat_that(self):
+        self.root(block('module "m"', 'source = "./m"'), m=block("x_y.a") + block("x_y.b"))
+        self.assertEqual({"module.m": []}, self.data()["groups"])
+
     def test_that_picture_has_the_direct_neighbors_of_the_module_too(self):
         self.root(block('module "m"', 'source = "./m"', "v = x_y.near.id") + block("x_y.near", "v = x_y.far.id")
                   + block("x_y.far"), m=block('variable "v"') + block("x_y.a", "v = var.v"))

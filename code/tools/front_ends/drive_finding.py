@@ -46,6 +46,13 @@ class AnAddress(InABrowser):
         self.open(node="module.m.module.n")
         self.assertIn("module.m.module.n.x_y.a", self.boxes())
 
+    def test_of_an_open_module_marks_the_steps_of_its_instances(self):
+        self.write({"more.tf": 'module "m" {\n  source = "./m"\n  count = 2\n}\n',
+                    "m/main.tf": 'resource "aws_vpc" "a" { cidr_block = "10.8.0.0/16" }'})
+        self.edit(("10.8.", "10.9."), name="m/main.tf")
+        self.open("-since=HEAD", node="module.m[1]")
+        self.assertLessEqual({"module.m[1].aws_vpc.a", "module.m[1].aws_vpc.a (destroy)"}, {*self.boxes(".hit")})
+
     def test_keeps_a_search_which_stays_text(self):
         self.open()
         self.page.fill("input", "<img src=x>&zoom=9")

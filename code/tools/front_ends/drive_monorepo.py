@@ -20,6 +20,10 @@ class AStack(InABrowser):
         self.assertRegex(self.panel(), r"database\s+only an order")
         self.assertEqual([1, 1], [self.page.locator(f"main path.{each}").count() for each in ("plain", "declared")])
 
+    def test_is_marked_by_the_address_of_its_open_folder(self):
+        self.open(node="live/")
+        self.assertEqual(["live/database", "live/queue", "live/shop"], sorted(self.boxes(".hit")))
+
     def test_says_when_it_cannot_tell_the_outputs(self):
         self.write({"live/queue/broken.tf": "resource {", "live/queue/terragrunt.hcl":
                     'dependency "dns" { config_path = "../../dns" }\ninputs = dependency.dns.outputs\n',
