@@ -495,6 +495,13 @@ class ASecretWithAWriteOnlyValue(Changing):
                            ("vault_kv_secret_v2", 'data_json_wo = "{}"')):
             self.assertEqual(2, self.deleted(kind, line), kind)
 
+    def test_may_have_a_placeholder_in_any_words(self):
+        for kind, line in (("aws_ssm_parameter", 'value_wo = "set this in the console"'),
+                           ("vault_kv_secret_v2", 'data_json_wo = jsonencode({ key = "ask the team" })'),
+                           ("nomad_variable", 'items_wo = { key = "later" }'),
+                           ("tfe_variable", 'sensitive = true\nvalue = "see the wiki"')):
+            self.assertEqual(2, self.deleted(kind, line), kind)
+
     def test_holds_nothing_if_the_configuration_gives_the_value(self):
         for line in ("value_wo = var.secret", 'value = "placeholder"', "value = var.secret", "value_wo = null\nvalue = 1"):
             self.assertEqual(0, self.deleted("azurerm_key_vault_secret", line), line)

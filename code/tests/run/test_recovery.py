@@ -354,6 +354,49 @@ class AJournalThatOverridesTheStateOfAnotherBranch(AfterAKill):
         self.refused("apply")
         self.assertEqual(self.of_main, self.text())
 
+    def test_stops_each_other_command_that_writes_the_state(self):
+        for command in ("refresh", "apply -refresh-only", "state rm terraform_data.a", "taint terraform_data.a",
+                        "state mv terraform_data.a terraform_data.b", "refresh -target=terraform_data.a"):
+            self.assert_stops(*command.split())
+            self.assertEqual(self.of_main, self.text())
+
+    def test_stops_a_refresh_after_which_apply_would_replace_them(self):
+        self.root(thing("a") + FILE.replace("whole", "mine") + OTHER)
+        self.assert_stops("refresh")
+
+    def test_stops_a_migration_of_the_state(self):
+        self.root(thing("a") + 'terraform {\n  backend "local" { path = "other.tfstate" }\n}\n')
+        self.assertIn("The journal may belong to another branch", self.refused("init", "-migrate-state"))
+        self.assertEqual(self.of_main, self.text())
+
+    def test_stops_a_command_on_the_state_if_the_plan_cannot_tell(self):
+        self.root(thing("a", "input = var.absent") + FILE + OTHER)
+        self.assert_stops("taint", "terraform_data.a")
+
+    def test_is_not_saved_by_a_command_that_fails_on_its_branch(self):
+        self.root(thing("a") + FILE + OTHER)
+        before = self.text(ENTRIES)
+        for command in ("state rm terraform_data.typo", "taint terraform_data.typo", "untaint terraform_data.a",
+                        "state mv terraform_data.typo terraform_data.b"):
+            self.refused(*command.split())
+            self.assertEqual((self.of_main, before), (self.text(), self.text(ENTRIES)))
+
+    def test_is_kept_by_a_command_on_the_state_of_its_branch(self):
+        self.root(thing("a") + FILE + OTHER)
+        self.done("state", "rm", "terraform_data.a")
+        self.assertEqual({"local_file.f", "local_file.g"}, {*self.objects()})
+
+    def test_is_kept_on_its_branch_although_a_part_of_a_file_is_to_be_replaced(self):
+        self.root(thing("a") + FILE + OTHER)
+        self.files({"g.txt": "oth"})
+        self.done("refresh")
+        self.assertIn("1 added, 0 changed, 1 destroyed", self.done("apply"))
+
+    def test_stops_again_where_the_first_stop_has_left_an_empty_file(self):
+        self.files({"terraform.tfstate": ""})
+        main.mark_as_unused(self.path("terraform.tfstate"))
+        self.assert_stops("apply")
+
     def test_is_kept_by_a_refresh_on_its_branch(self):
         self.root(thing("a") + FILE + OTHER)
         self.done("refresh")
@@ -371,6 +414,35 @@ class AJournalThatOverridesTheStateOfAnotherBranch(AfterAKill):
     def test_lets_its_own_branch_destroy_all(self):
         self.root(thing("a") + FILE + OTHER)
         self.assertIn("3 destroyed", self.done("destroy"))
+
+
+class AJournalWithoutAStateFile(AfterAKill):
+
+    @staticmethod
+    def instances(keys, content="each.key"):
+        return block("local_file.f", f"for_each = toset({json.dumps(keys)})", 'filename = "${each.key}.txt"',
+                     f"content = {content}")
+
+    def setUp(self):
+        super().setUp()
+        self.root(self.instances(["a", "b"]))
+        self.done("apply")
+        self.killed(self.instances(["a", "b"]) + OTHER)
+        os.remove(self.path("terraform.tfstate"))
+
+    def test_stops_for_an_instance_that_this_branch_lacks(self):
+        self.root(self.instances(["a"]) + OTHER)
+        for command in ("apply", "destroy", "refresh", "apply -target=local_file.g"):
+            self.assertIn('has local_file.f["b"],', unwrapped(self.refused(*command.split())))
+        self.assertEqual("b", self.text("b.txt"))
+
+    def test_stops_for_a_replacement(self):
+        self.root(self.instances(["a", "b"], '"mine"') + OTHER)
+        self.assertIn("The journal may belong to another branch", self.refused("apply"))
+
+    def test_lets_a_branch_go_on_that_only_adds_instances(self):
+        self.root(self.instances(["a", "b", "c"]) + OTHER)
+        self.assertIn("1 added, 0 changed, 0 destroyed", self.done("apply"))
 
 
 STATE, BACKUP = "terraform.tfstate", "terraform.tfstate.backup"

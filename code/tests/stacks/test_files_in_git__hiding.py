@@ -226,6 +226,11 @@ class WhatAJobWritesIntoATrackedFile(InJob):
 
 class WhatIsCommitted(InJob):
 
+    def test_is_shown_beside_a_secret_that_is_unknown(self):
+        rest = block('variable "team"') + block('variable "key"') + local('[{ name = "API_KEY", value = var.key }]')
+        self.history({"main.tf": rest + bucket('"${var.team}-drafts"')}, {"main.tf": rest + bucket('"${var.team}-uploads"')})
+        self.assertRegex(self.told(), "drafts.*uploads")
+
     def shows_both_names(self):
         for form in ("review", "review -format=markdown", "diff", "why"):
             self.assertRegex(self.told(form), "before.*after", form)
@@ -299,6 +304,62 @@ class ARisk(OnLaptop):
         os.environ["PRE_COMMIT"] = "1"
         self.assertIn("args: [-get]", self.told("review"))
         self.assertNotIn("Rerun with -get", self.told("review"))
+
+
+def state_at(key):
+    return block("terraform", block('backend "s3"', 'bucket = "states"', f'key = "{key}"'))
+
+
+class AStackBehindAChange(InJob):
+    READER = state_at("store") + block("data.terraform_remote_state.names", 'backend = "s3"',
+                                       'config = { bucket = "states", key = "names" }')
+    NAMES = "data.terraform_remote_state.names.outputs.names"
+
+    def follow(self, file, *arguments):
+        def writer(suffix):
+            return state_at("names") + block('variable "customers"', "default = {}") + block(
+                'output "names"', f'value = {{ for name, place in var.customers : name => "${{place}}-{suffix}" }}')
+        self.commit({**IGNORED, "names/main.tf": writer(1), "names/a.auto.tfvars": "customers = {}\n",
+                     "store/main.tf": self.READER + block("aws_s3_bucket.a", *arguments)})
+        self.commit({"names/main.tf": writer(2)})
+        self.files({f"names/{file}": f'customers = {{ {WORD} = "north" }}\n'})
+        for form in ("review -all", "review -format=markdown", "diff -all -json", "graph -format=html"):
+            self.assertNotIn(WORD, self.told(form))
+        self.assertRegex(self.told(), r"store\b.* loses ")
+
+    def test_shows_no_key_of_an_ignored_file(self):
+        self.follow("local.auto.tfvars", f"for_each = {self.NAMES}", "bucket = each.value")
+
+    def test_shows_no_key_that_a_job_has_written_into_a_tracked_file(self):
+        self.follow("a.auto.tfvars", f"for_each = {self.NAMES}", "bucket = each.value")
+
+    def test_names_no_such_key_as_the_origin_of_a_value(self):
+        self.follow("local.auto.tfvars", f"bucket = values({self.NAMES})[0]")
+
+
+class AnErrorOfValidate(InJob):
+    CALL = block('module "m"', 'source = "./m"', 'url = jsondecode(file("local.json")).url', 'size = "large"')
+    MODULE = block('variable "size"', "type = number") + block('variable "url"', block(
+        "validation", 'condition = startswith(var.url, "https:")', 'error_message = "Not secure: ${var.url}"'))
+
+    def validated(self, text, **others):
+        self.history({"main.tf": text, **others})
+        self.files({"local.json": json.dumps({"url": WORD, TOKEN: 1})})
+        told = self.refused("validate") + self.run_main("validate", "-json").out
+        self.assertNotRegex(told, f"(?i){WORD}|{TOKEN}")
+        return unwrapped(told)
+
+    def test_has_no_message_that_repeats_a_value_of_a_job(self):
+        self.assertIn("Invalid value for variable", self.validated(bucket('"a"') + self.CALL, **{"m/main.tf": self.MODULE}))
+
+    def test_lists_no_keys_of_such_a_file(self):
+        self.assertIn("Unsupported attribute", self.validated(bucket('jsondecode(file("local.json")).name')))
+
+    def test_shows_nothing_that_is_computed_from_it_in_a_stack_of_the_four_types(self):
+        self.assertIn("line 2", self.validated(local('{ (upper(file("local.json"))) = 1 }.name'), **{"backend.tf": ""}))
+
+    def test_keeps_its_details_if_it_is_about_another_argument(self):
+        self.assertIn("a number is required", self.validated(bucket('"a"') + self.CALL, **{"m/main.tf": self.MODULE}))
 
 
 class TheLawOfSecrets(Committed):

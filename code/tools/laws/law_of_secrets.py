@@ -1,10 +1,14 @@
-"""A value that is in no commit reaches no answer on a change, and hiding it changes no verdict.
+"""A value that is in no commit reaches no answer in a job, and hiding it changes no verdict.
+
+It gets into values and keys, into a stack that reads them, and into errors of validate. The commands and
+formats are those of main.py, so a new one is tried too.
 
 The law needs a root module with code in both revisions. Terragrunt's units have specs of their own.
 """
 import os
 import re
 from collections.abc import Iterator
+from itertools import product
 from pathlib import Path
 from random import Random
 from typing import NamedTuple
@@ -17,8 +21,7 @@ from baselines import Case, git, main, repository_of
 MARK = "qzmadeup"
 SECRETS = (f"{MARK}word", f"Xy7{MARK}42", f"two {MARK} words")
 CHECK = ("review", "-since=HEAD~")
-FORMS = ("review -all", "review -json", "review -format=markdown", "review -format=sarif", "diff -all", "diff -json",
-         "why", "why -json", "graph", "graph -json", "graph -format=svg", "graph -format=mermaid", "graph -format=html")
+READER = "zz-reader"
 LITERAL = re.compile(r'(?m)^( +(?!source|version)\w+ += )"[^"$%\\\n]+"$')
 # The change replaces this bucket, so that a report has a reason to tell each part of its name.
 PLANTED = {"zz.tf": """
@@ -28,15 +31,53 @@ variable "zz_given" {
 locals {
   zz_overridden = "overridden"
   zz_written    = "LOCAL"
+  zz_data       = trimspace(file("${path.module}/zz.txt"))
+  zz_keys       = { for each in [var.zz_given, local.zz_overridden, local.zz_written, local.zz_data] : each => each }
 «  zz_gone       = "gone"
 ¦»}
 resource "aws_s3_bucket" "zz" {
-  bucket = "«old¦new»-${var.zz_given}-${local.zz_overridden}-${local.zz_written}-${trimspace(file("${path.module}/zz.txt"))}"
+  bucket = "«old¦new»-${var.zz_given}-${local.zz_overridden}-${local.zz_written}-${local.zz_data}"
+}
+output "zz" {
+  value = { for key, each in local.zz_keys : key => "«old¦new»-${each}" }
 }
 resource "aws_sqs_queue" "zz" {
   name = "«old¦new»"
 }
 """, "zz.txt": "DATA\n"}
+# Another stack makes instances of those keys. It stands beside a stack that has no backend of its own.
+BACKEND = 'terraform {\n  backend "s3" {\n    bucket = "zz"\n    key    = "KEY"\n  }\n}\n'
+READING = BACKEND.replace("KEY", "reader") + """
+data "terraform_remote_state" "zz" {
+  backend = "s3"
+  config  = { bucket = "zz", key = "writer" }
+}
+resource "aws_s3_bucket" "each" {
+  for_each = data.terraform_remote_state.zz.outputs.zz
+  bucket   = each.value
+}
+resource "aws_s3_bucket" "first" {
+  bucket = values(data.terraform_remote_state.zz.outputs.zz)[0]
+}
+"""
+# Each argument is an error whose message would repeat a value or a key. Only validate is asked about them.
+FAULTY = {"zz_faulty.tf": """
+module "zz" {
+  source = "./zz-module"
+  url    = "${local.zz_overridden} ${local.zz_written} ${local.zz_data}"
+}
+locals {
+  zz_lacking = { (local.zz_data) = 1, "${local.zz_written} ${local.zz_overridden}" = 2 }.absent
+  zz_number  = tonumber(upper("${local.zz_overridden} ${local.zz_written} ${local.zz_data}"))
+}
+""", "zz-module/main.tf": """
+variable "url" {
+  validation {
+    condition     = startswith(var.url, "https:")
+    error_message = "Not secure: ${var.url}"
+  }
+}
+"""}
 TRACKED_VALUES = {"zz.auto.tfvars": 'zz_given = "VALUE"\n'}
 
 
@@ -58,8 +99,24 @@ PLACES = {
     "an untracked tfvars file": Place("zz_job.auto.tfvars", 'zz_given = "SECRET"\n'),
     "a tracked .tf file": Place("zz.tf", replaced="LOCAL"),
     "a tracked tfvars file": Place("zz.auto.tfvars", replaced="VALUE"),
-    "a tracked data file": Place("zz.txt", replaced="DATA")}
+    "a tracked data file": Place("zz.txt", replaced="DATA"),
+    "an ignored tfvars file": Place("zz_job.auto.tfvars", 'zz_given = "SECRET"\n', is_ignored=True),
+    "an ignored data file": Place("zz.txt", is_ignored=True)}
 OWN_ARGUMENT = "an argument of the baseline"
+
+
+def forms_of_questions() -> list[str]:
+    """Return each read-only command that needs no argument in each format, and with -since if it takes that."""
+    forms = []
+    for name, command in main.COMMANDS.items():
+        options = command.options.split()
+        if command.setting is main.Anywhere and "FILE" not in command.arguments:
+            formats = {*command.formats, *(main.FORMATS if name == "graph" else ())}
+            words = [name, *["-all"] * ("all" in options)]
+            endings = ["", *(f"-format={each}" if each != "json" else "-json" for each in sorted(formats))]
+            since = ["", "-since=HEAD~"] if "since" in options else [""]
+            forms += [" ".join([*words, *filter(None, more)]) for more in product(endings, since)]
+    return forms
 
 
 def plant(place: Place, stack: str, secret: str) -> None:
@@ -82,35 +139,58 @@ def plant_in_own_argument(stack: str, secret: str, draw: Random) -> None:
         path.write_text(f'{found.string[:found.end(1)]}"{secret}"{found.string[found.end():]}', encoding="utf-8")
 
 
-def faults_in_job(case: Case, stack: str, forms: list[str]) -> Iterator[str]:
-    """Compare the answers in CI with that of a check which hides nothing."""
+def leaks(form: str, folder: str) -> Iterator[str]:
+    """Run a command in a job, and yield the secret that it shows."""
+    with mock.patch.dict(os.environ, CI="true"):
+        answer = ask(f"-chdir={folder}", *form.split())
+    if shown := re.search(rf"(?i).{{0,60}}{MARK}.{{0,20}}", answer.text + answer.errors):
+        yield f"{form} shows {shown[0].strip()!r}"
+
+
+def faults_in_job(case: Case, stack: str, draw: Random) -> Iterator[str]:
+    """Compare the verdict in CI with that of a check which hides nothing, and search some answers."""
     with mock.patch.object(main.GitDisk, "note_origin", lambda *_: None):
         unhidden = ask(*CHECK, *case.options)
     with mock.patch.dict(os.environ, CI="true"):
-        answers = {"review": ask(*CHECK, *case.options)}
-        answers |= {form: ask(f"-chdir={stack}", *form.split(), "-since=HEAD~") for form in forms}
-    if answers["review"].status != unhidden.status:
-        yield f"exit code {unhidden.status} becomes {answers['review'].status}"
-    for form, answer in answers.items():
-        if shown := re.search(rf"(?i).{{0,60}}{MARK}.{{0,20}}", answer.text + answer.errors):
-            yield f"{form} shows {shown[0].strip()!r}"
+        status = ask(*CHECK, *case.options).status
+    if status != unhidden.status:
+        yield f"exit code {unhidden.status} becomes {status}"
+    yield from leaks(" ".join([*CHECK, "-all", *case.options]), ".")
+    for form in draw.sample(forms_of_questions(), 3):
+        yield from leaks(form, draw.choice([stack, "."]))
+    for name, text in FAULTY.items():
+        Path(stack, name).parent.mkdir(exist_ok=True)
+        Path(stack, name).write_text(text, encoding="utf-8")
+    git("add :(glob)**/zz_faulty.tf :(glob)**/zz-module/*")
+    git("commit -q -m faulty")
+    yield from leaks(draw.choice(["validate", "validate -json"]), stack)
+
+
+def planted_files(case: Case, stack: str, place: str) -> dict[str, str]:
+    """Return the committed files that take the secret of a place, with a stack that reads it."""
+    files = PLANTED | (TRACKED_VALUES if place == "a tracked tfvars file" else {})
+    if place == "an ignored data file":
+        del files["zz.txt"]
+    has_backend = any(re.search(r"\b(backend|cloud)\b", text) for text in case.files.values())
+    if not has_backend:
+        files["zz_backend.tf"] = BACKEND.replace("KEY", "writer")
+    own = {Path(stack, file).as_posix(): text for file, text in files.items()}
+    return own | ({} if has_backend else {f"{READER}/main.tf": READING})
 
 
 def broken(case: Case, draw: Random) -> Iterator[str]:
-    """Commit the change, and plant a secret in two places in turn. The seed chooses them and the formats."""
+    """Commit the change, and plant a secret in two places in turn. The seed chooses them and the commands."""
     with repository_of(case):
         stacks = plain_stacks(case, ask("review", "-since=HEAD", *case.options))
     if not stacks:
         return
     stack = draw.choice(stacks)
     for name in (OWN_ARGUMENT, *draw.sample([*PLACES], 1)):
-        files = PLANTED | (TRACKED_VALUES if name == "a tracked tfvars file" else {})
-        more = {Path(stack, file).as_posix(): text for file, text in files.items()}
-        with repository_of(case._replace(files=case.files | more)):
+        with repository_of(case._replace(files=case.files | planted_files(case, stack, name))):
             git("add -A")
             git("commit -q --allow-empty -m new")
             if name == OWN_ARGUMENT:
                 plant_in_own_argument(stack, draw.choice(SECRETS), draw)
             else:
                 plant(PLACES[name], stack, draw.choice(SECRETS))
-            yield from (f"with a secret in {name}, {each}" for each in faults_in_job(case, stack, draw.sample(FORMS, 2)))
+            yield from (f"with a secret in {name}, {each}" for each in faults_in_job(case, stack, draw))
