@@ -435,6 +435,19 @@ class WhatIsValidPasses(Words):
         self.done("order")
         self.assertRegex(self.refused("validate"), '(?s)"description" must be a text.*Invalid for_each argument')
 
+    def test_a_null_beside_an_object_in_a_map_of_any_gets_its_type(self):
+        self.root(block('variable "v"', "type = map(any)", "default = { a = { b = 1 }, c = null }")
+                  + block('output "o"', "value = var.v"))
+        self.done("apply")
+        self.assertEqual({"value": {"a": {"b": 1}, "c": None}, "type": ["map", ["object", {"b": "number"}]]},
+                         self.state()["outputs"]["o"])
+
+    def test_a_conditional_map_with_a_sensitive_value_gives_instances(self):
+        self.root(block('variable "on"', "default = true") + block(
+            "terraform_data.a", 'for_each = var.on ? { k = sensitive("s3cr3t") } : {}', "input = each.value"))
+        self.assertNotIn("s3cr3t", self.done("plan"))
+        self.assertIn('terraform_data.a["k"]', self.done("apply"))
+
     def test_what_only_we_cannot_compute_is_a_warning(self):
         self.lay_out("locals << x = 1 / 0 >>")
         ran = self.run_main("validate")
@@ -516,7 +529,7 @@ class WhatFailsWithAnyValues(BesideAnotherType):
         self.assert_each(["error"], *map(subnet, ("for_each = var.names", 'for_each = "a"', "count = -1", 'count = "many"')))
 
     def test_is_an_error_in_a_nested_or_dynamic_block(self):
-        self.assert_each(["error"], subnet(block("rule", "port = local.zones[5]")), dynamic("var.names", "rule.name"),
+        self.assert_each(["error"], subnet(block("rule", "port = local.zones[5]")), dynamic("local.zones", "rule.name"),
                          dynamic("3", "1"), subnet(block('provisioner "local-exec"', "command = upper()")))
 
     def test_is_an_error_in_any_other_block(self):
@@ -528,6 +541,13 @@ class WhatFailsWithAnyValues(BesideAnotherType):
     def test_is_an_error_in_what_a_module_gets(self):
         call = block('module "m"', 'source = "./m"', "size = local.zones")
         self.assertEqual(["error"], self.severities(call, m=block('variable "size"', "type = number")))
+
+    def test_is_an_error_in_each_wrong_argument_of_a_block(self):
+        self.assert_each(["error", "error"], subnet("a = upper()\nb = lower()"),
+                         subnet(block("rule", "a = upper()", "b = lower()")))
+
+    def test_is_an_error_in_the_connection_of_a_provisioner(self):
+        self.assert_each(["error"], subnet(block("connection", "host = upper()") + block('provisioner "file"')))
 
     def test_leaves_order_and_graph_as_they_were(self):
         self.root(BASE + subnet("a = upper()"))
@@ -545,6 +565,31 @@ class WhatHasNoProof(BesideAnotherType):
         self.assert_each([], dynamic("[]", "local.zones[2]"), subnet('a = var.on ? local.zones[2] : "a"'),
                          subnet("a = try(local.zones[2], 1)"), block('provider "other"', "a = local.zones[2]"),
                          dynamic("var.names", "it.value.any", "iterator = it"))
+
+    def test_is_a_warning_in_a_dynamic_block_that_may_have_no_elements(self):
+        self.assert_each(["warning"], dynamic("var.names", "rule.name"), dynamic("var.on ? [1] : []", "local.zones[2]"))
+
+    def test_is_not_even_that_in_a_downloaded_module(self):
+        self.files({".terraform/modules/m/main.tf": BASE + dynamic("var.names", "rule.name"),
+                    ".terraform/modules/modules.json": json.dumps({"Modules": [
+                        {"Key": "m", "Source": "registry.terraform.io/acme/m/aws", "Dir": ".terraform/modules/m"}]})})
+        self.assert_each([], block('module "m"', 'source = "acme/m/aws"', "on = true", "names = []", "settings = null"))
+
+    def test_is_valid_in_a_connection_without_a_provisioner(self):
+        self.assert_each([], subnet(block("connection", "host = local.zones[2]")))
+
+    def test_is_valid_if_only_a_value_in_a_conditional_map_is_sensitive(self):
+        self.assert_each([], subnet('for_each = var.on ? { a = sensitive("a") } : {}'),
+                         subnet('for_each = merge({ a = 1 }, var.on ? { b = sensitive(2) } : {})'),
+                         subnet('for_each = { for key, each in {} : key => each if sensitive(true) }'))
+        self.assert_each(["error"], subnet('for_each = var.on ? sensitive({ a = "a" }) : {}'))
+
+    def test_is_valid_if_it_may_fit_the_type_of_a_variable(self):
+        for kind, value in (("map(any)", "{ a = { b = 1 }, c = null }"), ("map(any)", "{ a = [1], c = null }"),
+                            ("map(any)", "{ a = { b = [1] }, c = { b = null } }"), ("number", '"inf"'),
+                            ("list(list(string))", "toset(var.names)")):
+            call = block('module "m"', 'source = "./m"', f"given = {value}")
+            self.assertEqual([], self.severities(call, m=block('variable "given"', f"type = {kind}")), value)
 
     def test_is_valid_if_we_cannot_compute_it(self):
         self.assert_each([], subnet('a = bcrypt("a")'), subnet('a = yamldecode("? a")'))
