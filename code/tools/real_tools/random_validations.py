@@ -74,7 +74,7 @@ DYNAMIC = '''resource "tls_cert_request" "x" {
 }
 '''
 CONNECTION = 'resource "null_resource" "x" {\n  connection { host = @S }\n}\n'
-IN_ONE_RUN = 250
+IN_ONE_RUN = 100  # the memory of the real tool grows with them
 
 
 def filled(chance: random.Random, text: str, depth: int, own: dict[str, str]) -> str:
