@@ -109,7 +109,8 @@ class AnOutputMayChangeAStack(Doubts):
         self.agree("""
             { a = dependency.base.outputs.zone }  ->  settled
             { a = dependency.base.outputs.motto }  ->  open
-            dependency.base.outputs  ->  open
+            dependency.base.outputs  ->  settled
+            { a = jsonencode(dependency.base.outputs) }  ->  open
             { for name, each in dependency : name => each.outputs }  ->  open""", lambda inputs: self.is_open({
             "base/main.tf": BASE, "base/terragrunt.hcl": "# a unit", "app/main.tf": block("x_y.a"),
             "app/terragrunt.hcl": block('dependency "base"', 'config_path = "../base"') + f"inputs = {inputs}"}))
