@@ -315,7 +315,8 @@ class AnEditReachesTheStacksBehind(Across):
         self.edit()
         self.assertEqual([["web replace aws_subnet.a", "app replace aws_instance.a"]] * 2, [of_replace, self.behind()])
         ran = self.review()
-        self.assertIn("in this order:\n  web: 1 to replace\n  app: 1 to replace\n", ran.out)
+        self.assertIn("net: 1 to add, 0 to change, 1 to destroy\n  pass  reads     web: 1 to add, 0 to change, 1 to destroy\n"
+                      "  pass  reads     app: 1 to add", ran.out)
         self.assertEqual(1, ran.out.count("own next apply"))
 
     def test_also_one_that_is_edited_too(self):
@@ -331,8 +332,8 @@ class AnEditReachesTheStacksBehind(Across):
         self.stacks(self.NET_ID, app=reads("net") + block("aws_s3_bucket.b", f"bucket = {NET}.id"))
         self.edit()
         ran = self.review()
-        self.assertEqual(3, ran.status)
-        self.assertIn("app: 1 to replace; it loses aws_s3_bucket.b", ran.out)
+        self.assertEqual(2, ran.status)
+        self.assertIn("app: 1 to add, 0 to change, 1 to destroy; loses aws_s3_bucket.b", ran.out)
 
     def test_surely_also_if_its_stack_has_a_tfvars_file(self):
         self.files({"net/prod.tfvars": 'team = "b"'})
@@ -359,7 +360,7 @@ class AnEditReachesTheStacksBehind(Across):
         self.stacks(self.NET_ID, **{f"app{at}": self.APP for at in range(6)})
         self.edit()
         with mock.patch.object(main, "files_like", side_effect=main.files_like) as searched:
-            self.assertEqual(6, self.review().out.count("1 to replace"))
+            self.assertEqual(6, self.review().out.count("pass  reads"))
         self.assertLessEqual(searched.call_count, 4)
 
     def test_whose_state_is_in_a_bucket_that_it_replaces(self):
@@ -417,7 +418,7 @@ class ADependencyOnAStackFile(Across):
         for taken in ("dependency.base.outputs.site.zone", 'dependency.base.outputs["site"]["zone"]',
                       'lookup(dependency.base.outputs.site, "zone")'):
             self.layout(taken)
-            self.assertEqual(3, self.status_of_new_zone("site"), taken)
+            self.assertEqual(2, self.status_of_new_zone("site"), taken)
 
     def test_takes_nothing_from_another_unit(self):
         self.layout("dependency.base.outputs.site.zone")

@@ -40,10 +40,11 @@ class TwoRunsOnOneState(Checked):
         def reading(name):
             return block("data.terraform_remote_state.s", 'backend = "s3"', f'config = {{ bucket = "b", key = "{name}" }}')
         passed_on = "data.terraform_remote_state.s.outputs.o"
-        self.assertIn("may affect b, and then c.", self.left_out({
+        behind = self.answer({
             "a/main.tf": stack("a", "«1¦2»"), "b/main.tf": reading("a") + stack("b", passed_on),
-            "c/main.tf": reading("b") + stack("c", passed_on)}))
-        self.assertIn("may change. That may affect b.", self.left_out({
+            "c/main.tf": reading("b") + stack("c", passed_on) + block("aws_sqs_queue.q", f"delay_seconds = {passed_on}")})
+        self.assertEqual(["c"], [each["stack"] for each in behind["stacks_behind"]])
+        self.assertIn("The output value o of the stack may change.", self.left_out({
             "a/main.tf": stack("a", "module.m.o") + block('module "m"', 'source = "a/b/c"', 'version = "«1¦2».0.0"'),
             "b/main.tf": reading("a") + stack("b", passed_on)}))
 

@@ -190,7 +190,7 @@ class NoChangeHasToBeShown(Edited):
                       BUCKET + block('provider "aws"', 'version = "~> «5¦6».0"')):
             self.assertIn("The aws provider goes from version 5 to 6", self.left_out(files))
         self.assertIn("The aws provider may get another version", self.left_out(needs("~> 6.«1¦2»")))
-        self.assertIn("to the newest", self.left_out(f"«{needs('~> 5.0')}¦{BUCKET}»"))
+        self.assertIn("No constraint keeps", self.left_out(f"«{needs('~> 5.0')}¦{BUCKET}»"))
         self.assertIn("goes from hashicorp/aws to other/aws", self.left_out(needs('6", source = "«hashicorp¦other»/aws')))
 
     def test_so_is_a_step_of_a_provider_below_version_1_that_starts_before_our_rules(self):
@@ -199,7 +199,7 @@ class NoChangeHasToBeShown(Edited):
             return self.left_out(pinned + block(f"{name}_user.a"))
         self.assertIn("The snowflake provider goes from version 0.71 to 0.94", step("snowflake", "0.71.0", "0.94.1"))
         self.assertIn("from version 0.71 to 0.72", step("snowflake", "~> 0.71.0", "~> 0.72.0"))
-        self.assertIn("from version 0.71 to the newest", step("snowflake", "0.71.0", "~> 0.71"))
+        self.assertIn("at version 0.71 any more", step("snowflake", "0.71.0", "~> 0.71"))
         self.assertNotIn("goes from", step("snowflake", "0.71.0", "0.71.2"))
         self.assertNotIn("goes from", step("proxmox", "0.60.0", "0.66.1"))
         self.assertNotIn("goes from", step("acme", "0.1.0", "0.2.0"))

@@ -247,13 +247,15 @@ class AnOutputIsFollowedIntoItsReaders(WeighedByStake):
         def read_by(value):
             return {"net/main.tf": output("o", '{ a = "«a¦b»", b = "x" }'), "app/main.tf": STAGE + reading("net") + bucket(value)}
         self.is_harmless(read_by(f"{READ}.o.b"))
-        for value in (f"{READ}.o.a", f"{READ}.o[var.stage]", f"jsonencode({READ}.o)", f'lookup({READ}.o, "a", "")'):
+        for value in (f"{READ}.o.a", f'lookup({READ}.o, "a", "")'):
+            self.assertEqual("fail; app aws_s3_bucket.a lost", self.stakes(read_by(value)), value)
+        for value in (f"{READ}.o[var.stage]", f"jsonencode({READ}.o)"):
             self.assertEqual("risk; app aws_s3_bucket.a may-be-lost", self.stakes(read_by(value)), value)
 
     def test_beyond_the_limit_a_reader_counts_as_not_checked(self):
         readers = {f"r{n}/main.tf": reading("net") + bucket(f"{READ}.name") for n in range(3)}
         with mock.patch.object(main, "MOST_WORST_CASES", 2):
-            self.assertRegex(self.stakes({**self.WRITER, **readers}), "r1 aws_s3_bucket.a may-be-lost; r2 not-checked$")
+            self.assertRegex(self.stakes({**self.WRITER, **readers}), "r1 aws_s3_bucket.a lost; r2 not-checked$")
 
 
 class ALookupIsFollowedToo(WeighedByStake):
@@ -310,7 +312,8 @@ class TheFirstLineSaysWhatIsTrue(WeighedByStake):
         for text in (task('"«a¦b»"', "var.stage"), task(self.ROW, "true")):
             self.assertEqual("This change may make a plan fail: aws_ecs_task_definition.a.family changes.",
                              self.first_line(text))
-        self.assertEqual("This change passes.", self.first_line(task('"«a¦b»"', "false")))
+        self.assertEqual("This change passes, and replaces 1 resource: aws_ecs_task_definition.a.family changes.",
+                         self.first_line(task('"«a¦b»"', "false")))
 
     def test_so_may_a_typo_in_a_row_however_that_is_chosen(self):
         table = block("locals", "rows = { dev = { days = 7 }, prod = { «days¦dyas» = 90 } }")
@@ -335,8 +338,9 @@ class ARowIsGreenOnlyIfNothingIsAtStake(Committed):
 
     def test_a_reader_that_the_change_does_not_touch_gets_a_row(self):
         texts = {"net/main.tf": policy('"«a¦b»"') + output("o", '"«a¦b»"'), "app/main.tf": reading("net") + bucket(f"{READ}.o")}
-        self.assertEqual(["### 🟡 This change may lose data: `output.o` changes",
-                          "| `app` | ? | ? | **?** | 🟡 |", "| `net` | 0 | 1 | 0 | 🟢 |"],
+        self.assertEqual(["### 🔴 This change loses data: `output.o` changes",
+                          "| `net` | edited | 0 | 1 | 0 | 🔴 has the edit that stops the change |",
+                          "| `app` | a reader | 1 | 0 | **1** | 🔴 loses `aws_s3_bucket.a` |"],
                          self.table(texts))
         graph = json.loads(self.run_main("graph", "-since=HEAD", "-json").out)
         self.assertEqual({"app": "risk", "net": "pass"}, {each["address"]: each["verdict"] for each in graph["nodes"]})

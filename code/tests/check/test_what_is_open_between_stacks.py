@@ -99,7 +99,9 @@ class AKeyOfAnOutput(Edited):
         for keys in sampled(self.EDITS, 3):
             for use in ('try(SITE.k, "x")', 'lookup(SITE, "k", "x")', "jsonencode(SITE)", 'join("", keys(SITE))',
                         "length(SITE)", 'merge({ k = "x" }, SITE).k', "SITE[terraform.workspace]", 'can(SITE.k) ? "a" : "b"'):
-                self.assertEqual("risk", self.with_use(keys, use), (keys, use))
+                has_other_value = keys.startswith("k = ") and use.startswith(("lookup", "merge"))
+                is_sure = has_other_value or use == "jsonencode(SITE)"
+                self.assertEqual("fail" if is_sure else "risk", self.with_use(keys, use), (keys, use))
 
     def test_that_goes_may_fail_a_reader_that_names_it_also_in_a_condition_or_an_unused_local_value(self):
         for use in ('"b"\ntags = { b = SITE.kept, a = true ? SITE.k : "" }',
