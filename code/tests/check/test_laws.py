@@ -33,6 +33,10 @@ class EachLawHolds(unittest.TestCase):
     def test_no_job_changes_a_verdict_or_a_fingerprint(self):
         self.holds("jobs")
 
+    def test_the_jobs_for_the_stacks_come_to_the_verdict_of_the_root(self):
+        behind = cross.FOLDER / "remote-state" / "edited-output-that-names-a-bucket-fails.txt"
+        self.assertEqual([], cross.faults_of("places", behind, 1))
+
     def test_no_idle_tfvars_file_ends_a_stop(self):
         self.holds("idle-files")
 

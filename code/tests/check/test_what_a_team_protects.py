@@ -1,0 +1,148 @@
+"""A protect block makes the destroy of what it covers a loss."""
+import json
+import re
+
+from native import Committed, block
+from support import unwrapped
+from tables import planned
+
+from check.ways_to_read import LOCAL, NEXT_DOOR, STATE, reading
+
+BACKEND = block("terraform", block('backend "local"', LOCAL))
+NETWORK = BACKEND + """
+resource "aws_vpc" "main" {
+  cidr_block = "10.0.0.0/16"
+  tags       = { team = "web" }
+}
+resource "aws_subnet" "a" {
+  count  = 2
+  vpc_id = aws_vpc.main.id
+}
+resource "terraform_data" "deploy" { triggers_replace = "v1" }
+output "id" { value = aws_vpc.main.id }
+"""
+NEW_RANGE = "10.0.0.0", "10.1.0.0"
+
+
+class Protecting(Committed):
+
+    def begin(self, *settings, **others):
+        self.texts = {"prod/net/main.tf": NETWORK, "dev/net/main.tf": NETWORK, **others}
+        self.commit({**self.texts, ".minigraph.hcl": block("protect", *settings)})
+
+    def edit(self, old, new, file="prod/net/main.tf", *words):
+        """Return the status of the check of one edit alone, and keep its JSON."""
+        status, self.found = self.reviewed(self.texts | {file: self.texts[file].replace(old, new)}, *words)
+        return status
+
+    def paste(self):
+        (file, line, text), = {(each["file"], each["line"], each["text"]) for finding in self.found["findings"]
+                               for each in finding.get("paste", []) if each.get("accepts")}
+        lines = self.text(file).splitlines()
+        lines.insert(line - 1 if line else len(lines), text.replace("REASON", "Planned."))
+        self.files({file: "\n".join(lines) + "\n"})
+
+
+class WhatItCovers(Protecting):
+
+    def test_is_chosen_by_the_patterns_of_skip(self):
+        for pattern in ("prod/**", "prod", "*/net"):
+            self.begin(f'stacks = ["{pattern}"]')
+            self.assertEqual([2, 2 * (pattern == "*/net")], [self.edit(*NEW_RANGE), self.edit(*NEW_RANGE, "dev/net/main.tf")])
+
+    def test_is_chosen_by_its_address_inside_any_module(self):
+        inner = {"modules/net/main.tf": NETWORK.replace(BACKEND, ""),
+                 "app/main.tf": BACKEND + block('module "net"', "count = 1", 'source = "../modules/net"')}
+        for settings, status in (('resources = ["aws_vpc.*"]', 2), ('resources = ["module.net"]', 2),
+                                 ('resources = ["terraform_data.*"]', 0), ('except = ["aws_vpc.main", "aws_subnet.a"]', 0)):
+            self.begin(settings, **inner)
+            self.assertEqual(status, self.edit(*NEW_RANGE, "modules/net/main.tf"), settings)
+
+    def test_is_chosen_by_its_environment(self):
+        files = {"app/main.tf": BACKEND + block('variable "range"') + block("aws_vpc.a", "cidr_block = var.range"),
+                 "app/prod.tfvars": 'range = "10.0.0.0/16"', "app/dev.tfvars": 'range = "10.0.0.0/16"'}
+        self.begin('environments = ["prod"]', **files)
+        self.assertEqual([2, 0, 2, 0], [self.edit(*NEW_RANGE, file) for file in (
+            "app/prod.tfvars", "app/dev.tfvars", "prod/net/main.tf", "dev/net/main.tf")])
+
+    def test_may_lose_as_many_instances_as_it_allows(self):
+        for most, status in ((3, 0), (2, 2)):
+            self.begin(f"more_than = {most}")
+            self.assertEqual(status, self.edit(*NEW_RANGE))
+
+    def test_may_be_updated_moved_or_forgotten(self):
+        self.begin()
+        deploy = 'resource "terraform_data" "deploy" { triggers_replace = "v1" }'
+        forgotten = block("removed", "from = terraform_data.deploy", block("lifecycle", "destroy = false"))
+        moved = deploy.replace("deploy", "run") + "\n" + block("moved", "from = terraform_data.deploy", "to = terraform_data.run")
+        self.assertEqual([0, 0, 0, 2, 2], [self.edit('"web"', '"shop"'), self.edit(deploy, forgotten), self.edit(deploy, moved),
+                                           self.edit(deploy, ""), self.edit('"deploy"', '"run"')])
+
+    def test_is_at_risk_if_it_only_may_go(self):
+        self.begin(**{"app/main.tf": BACKEND + block("data.aws_ami.a", 'owners = ["a"]')
+                      + block("aws_launch_configuration.a", "image_id = data.aws_ami.a.id")})
+        self.assertEqual(3, self.edit('["a"]', '["b"]', "app/main.tf"))
+
+    def test_is_not_at_risk_beside_a_missing_module_that_the_edit_does_not_reach(self):
+        self.begin(**{"app/main.tf": NETWORK + block('module "m"', 'source = "a/b/aws"')})
+        self.assertEqual(0, self.edit('"web"', '"shop"', "app/main.tf"))
+
+    def test_fails_in_a_stack_behind_the_change_from_each_place(self):
+        self.begin('stacks = ["prod/app"]', **{"prod/app/main.tf": BACKEND + reading("local", NEXT_DOOR, stack="net")
+                                               + block("aws_security_group.a", f"vpc_id = {STATE}.outputs.id")})
+        self.assertEqual([2, 2], [self.edit(*NEW_RANGE), self.edit(*NEW_RANGE, "prod/net/main.tf", "prod/net")])
+        self.paste()
+        self.assertEqual(0, self.run_main("review", "-since=HEAD").status)
+
+    def test_fails_for_a_replacement_and_for_a_real_plan(self):
+        self.begin('stacks = ["prod/**"]')
+        self.assertEqual([2, 0], [self.run_main("review", "-replace=aws_vpc.main", each).status for each in ("prod/net", "dev/net")])
+        change = planned("aws_vpc.main", "delete create", {"id": "a"}, {}, provider="aws")
+        self.files({"prod/net/plan.json": json.dumps({"format_version": "1.2", "resource_changes": [change]})})
+        ran = self.run_main("review", "-plan=prod/net/plan.json")
+        self.assertEqual((2, True), (ran.status, "(protect)" in ran.out))
+
+
+class ItsFinding(Protecting):
+
+    def test_names_the_edit_the_root_what_goes_with_it_and_the_block(self):
+        self.begin()
+        self.edit(*NEW_RANGE)
+        self.assertRegex(unwrapped(self.run_main("review", "-since=HEAD").out),
+                         r"aws_vpc.main.cidr_block changes .* \* aws_vpc.main, which .minigraph.hcl:1 protects, and 2 more with it")
+        self.assertEqual([("protect", "aws_vpc.main")], [(each["rule"], each["address"]) for each in self.found["findings"]])
+
+    def test_is_accepted_by_one_comment_until_more_is_at_stake(self):
+        self.begin()
+        self.edit(*NEW_RANGE)
+        self.paste()
+        self.assertEqual(0, self.run_main("review", "-since=HEAD").status)
+        self.files({"prod/net/main.tf": self.text("prod/net/main.tf").replace('"v1"', '"v2"')})
+        self.assertEqual(2, self.run_main("review", "-since=HEAD").status)
+
+    def test_follows_a_loss_of_data_which_takes_the_same_comment(self):
+        self.begin(**{"app/main.tf": NETWORK + block("aws_s3_bucket.a", "bucket = aws_vpc.main.id")})
+        self.edit(*NEW_RANGE, "app/main.tf")
+        self.assertEqual(["data-loss", "protect"], [each["rule"] for each in self.found["findings"]])
+        self.paste()
+        self.assertEqual(0, self.run_main("review", "-since=HEAD").status)
+
+    def test_comes_at_once_and_goes_only_after_the_merge(self):
+        self.begin('stacks = ["dev/**"]')
+        self.files({".minigraph.hcl": block("protect", 'stacks = ["prod/**"]')})
+        self.assertEqual([2, 2], [self.edit(*NEW_RANGE), self.edit(*NEW_RANGE, "dev/net/main.tf")])
+
+
+class AMistakeInTheBlock(Protecting):
+
+    def test_is_an_error_with_its_line(self):
+        self.begin()
+        for line in ('stack = ["prod"]', 'stacks = "prod"', "resources = [1]", "resources = []", "more_than = -1",
+                     'more_than = "many"', 'stacks = ["live/**"]', 'environments = ["live"]'):
+            self.files({".minigraph.hcl": block("protect", line)})
+            self.assertRegex(self.refused("review", "-since=HEAD"), rf"line 2:\s+2:\s+{re.escape(line)}")
+
+    def test_is_a_note_if_a_pattern_matches_no_resource(self):
+        self.begin('resources = ["aws_vcp.*", "aws_subnet.a[0]"]')
+        self.edit('"web"', '"shop"')
+        self.assertEqual(['"aws_vcp.*" in the protect block at .minigraph.hcl:1 matches no resource.'], self.found["unused"])
