@@ -96,7 +96,8 @@ class WhatItCovers(Protecting):
 
     def test_fails_for_a_replacement_and_for_a_real_plan(self):
         self.begin('stacks = ["prod/**"]')
-        self.assertEqual([2, 0], [self.run_main("review", "-replace=aws_vpc.main", each).status for each in ("prod/net", "dev/net")])
+        self.assertEqual([2, 0], [self.run_main("review", "-replace=aws_vpc.main", each).status
+                                  for each in ("prod/net", "dev/net")])
         change = planned("aws_vpc.main", "delete create", {"id": "a"}, {}, provider="aws")
         self.files({"prod/net/plan.json": json.dumps({"format_version": "1.2", "resource_changes": [change]})})
         ran = self.run_main("review", "-plan=prod/net/plan.json")
@@ -109,7 +110,8 @@ class ItsFinding(Protecting):
         self.begin()
         self.edit(*NEW_RANGE)
         self.assertRegex(unwrapped(self.run_main("review", "-since=HEAD").out),
-                         r"aws_vpc.main.cidr_block changes .* \* aws_vpc.main, which .minigraph.hcl:1 protects, and 2 more with it")
+                         r"aws_vpc.main.cidr_block changes .* \* aws_vpc.main, which .minigraph.hcl:1 protects,"
+                         " and 2 more with it")
         self.assertEqual([("protect", "aws_vpc.main")], [(each["rule"], each["address"]) for each in self.found["findings"]])
 
     def test_is_accepted_by_one_comment_until_more_is_at_stake(self):

@@ -96,7 +96,8 @@ class TheReadersOfAStateThatMovesOrGoes(Behind):
 
 class TheComment(Behind):
     NETWORK = block("aws_vpc.z", 'cidr_block = "10.0.0.0/16"') + "".join(
-        block(f"aws_route_table.r{at}", "vpc_id = aws_vpc.z.id") for at in range(6)) + block('output "id"', "value = aws_vpc.z.id")
+        block(f"aws_route_table.r{at}", "vpc_id = aws_vpc.z.id") for at in range(6)) + block(
+            'output "id"', "value = aws_vpc.z.id")
 
     def setUp(self):
         super().setUp()
@@ -128,7 +129,8 @@ class ASentence(Committed):
         return unwrapped(self.run_main("review", "-since=HEAD").out + self.run_main("diff").out)
 
     def test_denies_no_change_while_an_object_is_forgotten(self):
-        told = self.told(block("aws_instance.a"), block("removed", "from = aws_instance.a", block("lifecycle", "destroy = false")))
+        told = self.told(block("aws_instance.a"),
+                         block("removed", "from = aws_instance.a", block("lifecycle", "destroy = false")))
         self.assertEqual((2, 0), (told.count("It forgets aws_instance.a"), told.count("No resource changes")))
 
     def test_names_no_environment_after_the_settings_of_a_backend(self):

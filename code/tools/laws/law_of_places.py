@@ -2,6 +2,7 @@
 
 The law needs several stacks, each of which is there before and after the change. A file that belongs
 to no stack, such as a pipeline, is the matter of no such job, so nothing may be at stake for one.
+A job in the folder of a stack also stops for the edits of other stacks, so it is tried only alone.
 """
 import json
 from collections.abc import Iterator
@@ -23,12 +24,14 @@ def broken(case: Case, draw: Random) -> Iterator[str]:
     with repository_of(case):
         root = ask(*CHECK)
         stacks = root.stacks
-        is_plain = all(each.pair.former and not each.pair.is_module and Path(each.name).is_dir() for each in stacks)
+        is_plain = all(each.pair.former and not (each.pair.is_module or each.pair.is_possible)
+                       and Path(each.name).is_dir() for each in stacks)
         if root.status == 1 or not (stacks and is_plain and len(stacks[0].snapshot.stacks) > 1):
             return
         if any(each.name == "." for each in stacks) or any(each.stack == "." for each in root.records.verdict.risks):
             return
-        jobs = [ask(*draw.choice([(*CHECK, each.name), (f"-chdir={each.name}", *CHECK)])) for each in stacks]
+        jobs = [ask(*CHECK, each.name) if stacks[1:] or draw.random() < 0.5 else ask(f"-chdir={each.name}", *CHECK)
+                for each in stacks]
         worst = max((each.verdict for each in jobs), key=VERDICTS.index)
         if worst != root.verdict:
             yield f"the root says {root.verdict}, and the jobs for its stacks say {worst}"
