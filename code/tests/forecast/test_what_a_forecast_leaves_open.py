@@ -394,9 +394,8 @@ class ValuesFromElsewhere(Edited):
 
     def test_a_stack_that_reads_a_changed_output_is_named(self):
         reader = block("data.terraform_remote_state.a", 'backend = "s3"', 'config = { bucket = "b", key = "k" }')
-        for output, expected in (('value = "«x¦y»"', ": The output value n of the stack changes. That may affect b."),
-                                 ('value = "x"\n«¦description = "A name"»', "")):
-            self.assertEqual(expected, self.left_out({
+        for output, expected in (('value = "«x¦y»"', "data-loss"), ('value = "x"\n«¦description = "A name"»', "")):
+            self.assertEqual(expected, self.rules({
                 "a/main.tf": backend('backend "s3"', 'bucket = "b"', 'key = "k"') + block('output "n"', output),
                 "b/main.tf": reader + database("db_name = data.terraform_remote_state.a.outputs.n")}))
 

@@ -215,7 +215,8 @@ class APassThatLetsAMachineGo(Specs):
         return " ".join([verdict, *grounds])
 
     def test_it_names_the_machine_and_its_root_disk(self):
-        self.assertEqual("This change passes. No resource that is known to hold data is destroyed. Machines destroyed or"
+        self.assertEqual("This change passes, and replaces 1 resource: aws_instance.a.ami changes."
+                         " No resource that is known to hold data is destroyed. Machines destroyed or"
                          " replaced: aws_instance.a. Their root disks go with them, unless they are set to be kept.",
                          self.head(block("aws_instance.a", 'ami = "«a¦b»"')))
 

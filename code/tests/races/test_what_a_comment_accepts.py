@@ -431,7 +431,8 @@ class TheReportSaysWhatIsAccepted(Committed):
                                "rule": "data-loss"}]),
                          (status, found["accepted"]))
         self.assertTrue(self.done("review", "-since=HEAD").startswith(
-            "This change passes.\n1 to add, 0 to change, 1 to destroy.\n\n"
+            "This change passes, and replaces 1 resource: aws_s3_bucket.a.bucket changes.\n"
+            "1 to add, 0 to change, 1 to destroy.\n\n"
             "Accepted losses:\n  aws_s3_bucket.a: It is <b>empty.\n"))
         comment = self.done("review", "-since=HEAD", "-format=markdown")
         self.assertEqual((True, False), ("Accepted" in comment.splitlines()[4], " <b>" in comment))
