@@ -415,10 +415,10 @@ class ADependencyOnAStackFile(Across):
         return run(self.directory, "review", "-since=HEAD").status
 
     def test_has_the_outputs_of_each_unit_under_its_label(self):
-        for taken in ("dependency.base.outputs.site.zone", 'dependency.base.outputs["site"]["zone"]',
-                      'lookup(dependency.base.outputs.site, "zone")'):
+        for taken, status in (("dependency.base.outputs.site.zone", 2), ('dependency.base.outputs["site"]["zone"]', 2),
+                              ('lookup(dependency.base.outputs.site, "zone")', 3)):
             self.layout(taken)
-            self.assertEqual(2, self.status_of_new_zone("site"), taken)
+            self.assertEqual(status, self.status_of_new_zone("site"), taken)
 
     def test_takes_nothing_from_another_unit(self):
         self.layout("dependency.base.outputs.site.zone")

@@ -191,13 +191,15 @@ class SettingsThatEndARiskForGood(Following):
 
 class AVariableForAStackOutsideTheCheck(Following):
 
-    def test_it_is_a_risk_that_the_check_at_the_root_weighs(self):
+    def test_it_is_weighed_as_the_check_at_the_root_weighs_it(self):
         admin = block("tfe_workspace.w", 'working_directory = "app"') + block(
             "tfe_variable.v", "workspace_id = tfe_workspace.w.id", 'category = "terraform"', 'key = "v"', 'value = "«a¦b»"')
         answer = self.checked("", **{"admin/main.tf": ROOT_MODULE + admin, "app/main.tf": ROOT_MODULE + block('variable "v"')})
         inside = run(self.path("admin"), "review", "-since=HEAD", "-fail-on=risk")
-        self.assertEqual(("pass", 3), (answer["verdict"], inside.status))
-        self.assertIn("Run minigraph at the root", inside.out)
+        self.assertEqual(("pass", 0), (answer["verdict"], inside.status))
+        self.commit({"app/data.tf": block("aws_s3_bucket.a", "bucket = var.v")})
+        self.files({"admin/main.tf": self.text("admin/main.tf").replace('value = "b"', 'value = "c"')})
+        self.assertEqual(3, run(self.path("admin"), "review", "-since=HEAD").status)
 
 
 class AFindingWhoseAdviceQuotesAName(Following):

@@ -247,10 +247,9 @@ class AnOutputIsFollowedIntoItsReaders(WeighedByStake):
         def read_by(value):
             return {"net/main.tf": output("o", '{ a = "«a¦b»", b = "x" }'), "app/main.tf": STAGE + reading("net") + bucket(value)}
         self.is_harmless(read_by(f"{READ}.o.b"))
-        for value in (f"{READ}.o.a", f'lookup({READ}.o, "a", "")'):
+        for value in (f"{READ}.o.a", f'lookup({READ}.o, "a", "")', f"jsonencode({READ}.o)"):
             self.assertEqual("fail; app aws_s3_bucket.a lost", self.stakes(read_by(value)), value)
-        for value in (f"{READ}.o[var.stage]", f"jsonencode({READ}.o)"):
-            self.assertEqual("risk; app aws_s3_bucket.a may-be-lost", self.stakes(read_by(value)), value)
+        self.assertEqual("risk; app aws_s3_bucket.a may-be-lost", self.stakes(read_by(f"{READ}.o[var.stage]")))
 
     def test_beyond_the_limit_a_reader_counts_as_not_checked(self):
         readers = {f"r{n}/main.tf": reading("net") + bucket(f"{READ}.name") for n in range(3)}
@@ -343,7 +342,7 @@ class ARowIsGreenOnlyIfNothingIsAtStake(Committed):
                           "| `app` | a reader | 1 | 0 | **1** | 🔴 loses `aws_s3_bucket.a` |"],
                          self.table(texts))
         graph = json.loads(self.run_main("graph", "-since=HEAD", "-json").out)
-        self.assertEqual({"app": "risk", "net": "pass"}, {each["address"]: each["verdict"] for each in graph["nodes"]})
+        self.assertEqual({"app": "fail", "net": "fail"}, {each["address"]: each["verdict"] for each in graph["nodes"]})
 
     def test_so_does_a_file_that_belongs_to_no_stack(self):
         texts = {"app/main.tf": policy('"«a¦b»"'), "run.sh": "terraform apply -var-file=«a¦b».tfvars"}

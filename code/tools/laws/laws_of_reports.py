@@ -93,7 +93,7 @@ def showing(answer: main.ReviewAnswer) -> Iterator[str]:
     """Try law 3."""
     def visible(told: main.ReviewAnswer) -> str:
         with with_all():
-            sections = main.comment_sections(told._replace(counts_notes=True), causes_of(told, True))[""]
+            sections = main.fitting_sections(told._replace(counts_notes=True), causes_of(told, True))[""]
             parts = [*main.section_markdown(each) for each in sections]
             return re.sub(r"[`\\]", "", " ".join(*items for _, items in parts))
 
