@@ -384,6 +384,25 @@ class ValuesFromElsewhere(Edited):
         self.assertIn("may read live/s.yaml", self.left_out(
             {**unit('yamldecode(sops_decrypt_file("s.yaml")).name'), "live/s.yaml": "«1¦2»"}))
 
+    def decrypted(self, name, lines, file="s.yaml"):
+        """Return what an edit of a file from sops does. A value in <> is encrypted."""
+        text = re.sub(r"<(\w+)>", r"ENC[AES256_GCM,data:\1,iv:a,tag:b,type:str]", lines)
+        decode = "jsondecode" if file.endswith(".json") else "yamldecode"
+        texts = {**unit(f'{decode}(sops_decrypt_file("{file}")).{name}'), f"live/{file}": text}
+        return self.answer(texts)["verdict"], self.forecast(texts)
+
+    def test_a_value_from_sops_changes_only_with_its_own_encrypted_text(self):
+        for edit in ("«¦b: <new>\n»", "b: «<old>¦<new>»\n", "«b: <old>\n¦»"):
+            self.assertEqual(("pass", ""), self.decrypted("a", f"a: <x>\n{edit}sops:\n  mac: «<m>¦<n>»\n"), edit)
+        self.assertEqual(("pass", ""), self.decrypted("a.b", '{"a": {"b": "<x>"«¦, "c": "<y>"»}, "sops": {}}', "s.json"))
+        self.assertEqual(("risk", "replace? a"), self.decrypted("a", "a: «<x>¦<y>»\nsops:\n  mac: <m>\n"))
+
+    def test_a_value_that_sops_leaves_plain_is_known(self):
+        self.assertEqual(("fail", "replace a"), self.decrypted("a", "a: «x¦y»\nsops:\n  mac: <m>\n"))
+
+    def test_a_file_that_sops_encrypts_as_a_whole_may_change_any_value(self):
+        self.assertEqual("risk", self.decrypted("a", '{"data": "«<x>¦<y>»", "sops": {}}', "s.enc")[0])
+
     def test_another_variable_of_the_environment_is_named(self):
         self.assertIn("$NEW_NAME", self.left_out(unit('get_env("«OLD¦NEW»_NAME", "x")')))
 

@@ -51,6 +51,10 @@ class AWaitForAWorker(Waiting):
         self.assertEqual(({}, {"c": "b"}, True),
                          self.causes(blocks("abc"), log_of("+a 0 1, +b 0 4, +c 4 8")))
 
+    def test_goes_on_while_a_busy_machine_hands_a_worker_over(self):
+        steps = ", ".join(f"+{name} {at * 1.2:.1f} {at * 1.2 + 1.1:.1f}" for at, name in enumerate("abcdefghij"))
+        self.assertEqual({}, self.causes(blocks("abcdefghij"), log_of(steps))[1])
+
     def test_is_none_if_the_log_tells_of_more_workers(self):
         log = "$ tofu apply -parallelism=5\n" + log_of("+a 0 4, +b 4 8")
         self.assertEqual(({}, {"b": "a"}, True), self.causes(blocks("ab"), log))

@@ -194,6 +194,19 @@ class LostData(Specs):
                 would be lost. -> Undo the edit. First change count to for_each, with a moved block for each index.
                 Then edit the list.""")
 
+    def test_a_formula_with_length_is_blamed_for_what_it_moves_and_not_the_list(self):
+        def subnets(zones, offset):
+            return self.findings(block("locals", f"zones = [{zones}]", "size = length(local.zones)") + block(
+                "aws_subnet.a", "count = local.size", "availability_zone = local.zones[count.index]",
+                f'cidr_block = cidrsubnet("10.0.0.0/16", 8, {offset} + count.index)'))
+        for zones, offset in (('"a", "b"«¦, "c"»', "length(local.zones)"), ('"a", "b"«, "c"¦»', "local.size"),
+                              ('"a", "b", "c"«¦, "d"»', "2 * local.size")):
+            found = subnets(zones, offset)
+            self.assertIn("Take length(local.zones) (main.tf:", " ".join(found.split()))
+            self.assertNotRegex(found, "for_each|left the")
+        self.assertRegex(subnets('«"a", ¦»"b", "c"', "local.size"), r"(?s)for_each.*Take\s+length")
+        self.assertNotIn("length", subnets('«"a", ¦»"b", "c"', "4"))
+
 
 FIRST = block("lifecycle", "create_before_destroy = true")
 
