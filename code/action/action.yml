@@ -37,18 +37,39 @@ outputs:
 runs:
   using: composite
   steps:
-    - id: python
+    - id: found
       shell: bash
       run: |
-        if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2> /dev/null; then
-          echo "is-too-old=true" >> "$GITHUB_OUTPUT"
-        fi
-    - id: setup
-      if: steps.python.outputs.is-too-old == 'true'
-      uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+        for name in python3 python3.15; do
+          if "$name" -I -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2> /dev/null; then
+            echo "python=$name" >> "$GITHUB_OUTPUT"
+            break
+          fi
+        done
+    # The builds of uv need only glibc 2.17 or musl, so they start in almost any container.
+    - id: uv
+      if: steps.found.outputs.python == ''
+      continue-on-error: true # the last step says what to do
+      uses: astral-sh/setup-uv@36300bab3f61b84e19f32b6bd26b7897f3c7e951 # v10.4.2
+      env:
+        UV_NO_MODIFY_PATH: "1" # the job keeps its own tools
       with:
-        python-version: "3.15"
-        update-environment: false # the job keeps its own Python
+        version: "0.14.1"
+        enable-cache: false
+        add-problem-matchers: false
+        ignore-empty-workdir: true
+    - id: own
+      if: steps.uv.outputs.uv-path != ''
+      shell: bash
+      env:
+        UV: ${{ steps.uv.outputs.uv-path }}
+      run: |
+        cd "$RUNNER_TEMP" # no file of the change may choose the Python
+        export UV_PYTHON_INSTALL_DIR=$RUNNER_TEMP/minigraph-python
+        if "$UV" python install --no-config --no-bin --no-registry 3.15 &&
+          path=$("$UV" python find --no-config --no-project --system --managed-python 3.15); then
+          echo "python=$path" >> "$GITHUB_OUTPUT"
+        fi
     - id: check
       shell: bash
       env:
@@ -64,10 +85,16 @@ runs:
         JOB_STATUS: ${{ job.status }}
         JOB_MATRIX: ${{ toJSON(matrix) }}
         JOB_CONTEXT: ${{ toJSON(job) }}
-        OWN_PYTHON: ${{ steps.setup.outputs.python-path }}
+        PYTHON: ${{ steps.found.outputs.python || steps.own.outputs.python }}
       run: |
-        if [ -n "$OWN_PYTHON" ]; then # without its library, it may not start in a container
-          export LD_LIBRARY_PATH="$(dirname "$OWN_PYTHON")/../lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
+        if [ -z "$PYTHON" ]; then
+          report=$(mktemp "$RUNNER_TEMP/minigraph-XXXXXX")
+          printf '%s\n' "### 🔴 minigraph has failed, so this change is not checked" "" \
+            "The runner has no Python 3.15, and the action could not download one." \
+            "Put \`python3.15\` on the PATH in an earlier step, or let the runner reach the downloads of uv." |
+            tee -a "$report" "$GITHUB_STEP_SUMMARY"
+          printf '%s\n' verdict=error "report=$report" >> "$GITHUB_OUTPUT"
+          exit 1
         fi
         # The runner signals only this process when it cancels a step.
-        exec "${OWN_PYTHON:-python3}" "$GITHUB_ACTION_PATH/step.py"
+        exec "$PYTHON" "$GITHUB_ACTION_PATH/step.py"

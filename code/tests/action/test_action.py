@@ -405,4 +405,4 @@ class TheInputs(InJob):
 
     def test_none_is_pasted_into_a_script(self):
         scripts = re.findall(r" run: \|\n((?: {8}.*\n)+)", (ACTION / "action.yml").read_text())
-        self.assertEqual([False, False], ["${{" in each for each in scripts])
+        self.assertEqual([False] * 3, ["${{" in each for each in scripts])

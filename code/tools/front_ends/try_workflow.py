@@ -36,13 +36,16 @@ GITLAB_JOB = re.findall(r"(?s)```yaml\n(minigraph:\n.*?)```", MANUAL)[0]
 # under the unit's path from the root of the repository, so minigraph has to run there.
 TERRAGRUNT_LINES = re.findall(r"(?s)```text\n(terragrunt .*?)```", MANUAL)[0]
 TERRAGRUNT_IN_CACHE = re.findall(r"`(terragrunt run .*?)`", MANUAL)[0]
-NO_SETUP = "{name: none, inputs: {tofu_wrapper: {}}, runs: {using: composite, steps: [{run: 'true', shell: bash}]}}"
-SETUP_PYTHON = re.findall(r"actions/setup-python@\w+", (ACTION / "action.yml").read_text() + MANUAL)
-FINDS_PYTHON = json.dumps({  # stands in for that action
-    "name": "python", "inputs": {"python-version": {}, "update-environment": {}},
-    "outputs": {"python-path": {"value": "${{ steps.find.outputs.path }}"}},
+NO_SETUP = "{name: none, inputs: {tofu_wrapper: {}, python-version: {}}, runs: {using: composite, steps: [{run: ':', shell: bash}]}}"
+SETUP_PYTHON = re.findall(r"actions/setup-python@\w+", MANUAL)
+SETUP_UV = re.findall(r"astral-sh/setup-uv@\w+", (ACTION / "action.yml").read_text())[0]
+GETS_UV = json.dumps({  # stands in for that action
+    "name": "uv", "inputs": {name: {} for name in ("version", "enable-cache", "add-problem-matchers", "ignore-empty-workdir")},
+    "outputs": {"uv-path": {"value": "${{ steps.find.outputs.path }}"}},
     "runs": {"using": "composite",
-             "steps": [{"id": "find", "shell": "bash", "run": f'echo "path={sys.executable}" >> "$GITHUB_OUTPUT"'}]}})
+             "steps": [{"id": "find", "shell": "bash", "run": 'echo "path=$(command -v own-uv)" >> "$GITHUB_OUTPUT"'}]}})
+UV = f'#!/bin/sh\n[ "$2" = install ] || echo {sys.executable}\n'
+FAILS = "#!/bin/sh\nexit 1\n"
 PYTHON_OF_RUNNER = os.environ.get("MINIGRAPH_OLDER_PYTHON", sys.executable)  # GitHub's runners have an older one
 SHOW_OUTPUTS = """\
         id: minigraph
@@ -95,14 +98,21 @@ class Runner(unittest.TestCase):
         self.hub = GitHub(self.scratch)
         self.addCleanup(self.hub.close)
         copy_action(self.scratch / "ours/code", cases.compiled(CODE / "main.py"))
-        for name, text in (("setup/action.yml", NO_SETUP), ("python/action.yml", FINDS_PYTHON), ("bin/pipx", "#!/bin/sh\n")):
-            (self.scratch / name).parent.mkdir()
-            (self.scratch / name).write_text(text)
-            (self.scratch / name).chmod(0o755)
+        for name, text in (("setup/action.yml", NO_SETUP), ("uv/action.yml", GETS_UV), ("bin/pipx", "#!/bin/sh\n"),
+                           ("bin/own-uv", UV), ("bin/python3.15", FAILS)):
+            self.put(name, text)
         (self.scratch / "bin/minigraph").symlink_to(self.scratch / "ours/code/main.py")
         (self.scratch / "bin/python3").symlink_to(self.python)
         self.environment = {**self.hub.environment, "PATH": f"{self.scratch}/bin:{os.environ['PATH']}",
                             "ACT_DISABLE_VERSION_CHECK": "1", "CHECKPOINT_DISABLE": "1", "TG_TF_PATH": "tofu"}
+
+    def put(self, name, text):
+        """Write a program of the runner, or the stand-in for an action."""
+        path = self.scratch / name
+        path.parent.mkdir(exist_ok=True)
+        path.unlink(missing_ok=True)
+        path.write_text(text)
+        path.chmod(0o755)
 
     def act(self, workflow, event, status):
         """Run a workflow in the checkout that it asks for. Its first failing step must end with this status."""
@@ -116,7 +126,8 @@ class Runner(unittest.TestCase):
              "--no-cache-server", "--container-daemon-socket", "-", "--action-offline-mode",
              f"--local-repository=OWNER/minigraph@COMMIT={self.scratch}/ours",
              f"--local-repository=opentofu/setup-opentofu@v2={self.scratch}/setup",
-             *(f"--local-repository={each}={self.scratch}/python" for each in SETUP_PYTHON),
+             f"--local-repository={SETUP_UV}={self.scratch}/uv",
+             *(f"--local-repository={each}={self.scratch}/setup" for each in SETUP_PYTHON),
              *(f"--env={name}={value}" for name, value in self.hub.variables.items())],
             cwd=self.hub.clone, env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
         records = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
@@ -162,17 +173,25 @@ class ThePythonOfTheJob(Runner):
         self.push({"main.tf": store('"b"')}, 0, WORKFLOW + '      - run: echo "the job has $(command -v python3)"\n')
         self.assertIn(f"the job has {self.scratch}/bin/python3", self.log)
 
-    def test_runs_the_action_if_it_is_new_enough(self):
-        (self.scratch / "bin/python3").unlink()
-        (self.scratch / "bin/python3").symlink_to(sys.executable)
-        (self.scratch / "python/action.yml").write_text(FINDS_PYTHON.replace("echo ", "exit 9; echo "))
-        self.run_with_version()
+    def test_runs_the_action_if_it_is_new_enough_or_has_a_new_one_beside_it(self):
+        self.put("bin/own-uv", FAILS)
+        for name, other in (("python3", "python3.15"), ("python3.15", "python3")):
+            self.put(f"bin/{name}", f'#!/bin/sh\nexec {sys.executable} "$@"\n')
+            self.put(f"bin/{other}", FAILS)
+            self.run_with_version()
 
     def test_stays_as_it_was_if_the_action_gets_its_own(self):
-        (self.scratch / "bin/python3").unlink()
-        (self.scratch / "bin/python3").write_text("#!/bin/sh\nexit 1\n")
-        (self.scratch / "bin/python3").chmod(0o755)
+        self.put("bin/python3", FAILS)
         self.run_with_version()
+
+    def test_is_asked_for_in_the_summary_if_none_can_be_had(self):
+        self.put("bin/python3", FAILS)
+        self.hub.push("main", {"main.tf": store('"a"')})
+        for number, broken in enumerate([("bin/own-uv", FAILS), ("uv/action.yml", GETS_UV.replace("echo ", "exit 1; echo "))]):
+            self.put(*broken)
+            self.push({"main.tf": store(number)}, 1, WORKFLOW + SHOW_OUTPUTS)
+            self.assertIn("Put `python3.15` on the PATH", self.summary)
+            self.assertRegex(self.log, "outputs error ### .*has failed")
 
 
 class TheActionInAShallowClone(Runner):
