@@ -319,6 +319,14 @@ class AnEditReachesTheStacksBehind(Across):
                       "  pass  reads     app: 1 to add", ran.out)
         self.assertEqual(1, ran.out.count("own next apply"))
 
+    def test_in_that_order_even_if_only_the_last_one_loses_data(self):
+        self.stacks(self.NET_ID, app=reads("net") + block("aws_efs_file_system.a", f"creation_token = {NET}.id"))
+        self.edit()
+        self.assertRegex(self.review().out, r"edited +net: .*\n +fail +reads +app: ")
+        self.stacks(output("id", '"10.0."'), app=reads("net") + block("aws_efs_file_system.a", f"creation_token = {NET}.id"))
+        self.edit()
+        self.assertRegex(self.review().out, r"edited +net: .*\n +fail +reads +app: ")
+
     def test_also_one_that_is_edited_too(self):
         self.stacks(self.NET_ID, app=self.APP + block("aws_sqs_queue.q", "delay_seconds = 1"))
         self.edit()

@@ -35,6 +35,20 @@ class OneThatIsNotOrdered(Explaining):
         self.assertEqual([], self.lines(self.OTHER_POOL + block("x_job.c", 'pool = "shop.id.example"'), self.NO_POOL))
 
 
+class WhatIsMissed(Explaining):
+
+    def test_is_the_assignment_if_nothing_is_assigned(self):
+        text = block("x_schema.s") + block("x_metastore.m") + block("x_metastore_assignment.a")
+        said = self.explained(text, "Error: cannot create schema: No metastore assigned\n  with x_schema.s,\n")
+        self.assertIn("x_metastore_assignment.a", said)
+        self.assertNotIn("x_metastore.m", said)
+
+    def test_is_missed_by_the_one_block_whose_type_the_heading_has(self):
+        text = block("x_net_floatingip_associate_v2.a") + block("x_net_port_v2.p")
+        self.assertIn("x_net_floatingip_associate_v2.a", self.explained(
+            text, "Error: Error associating x_net_floatingip_associate_v2 floating_ip a with port b: Resource not found"))
+
+
 class OneThatComesLater(Explaining):
 
     def test_is_named_with_the_path_by_which_it_waits_and_no_retry_is_advised(self):

@@ -320,6 +320,11 @@ class InADownloadedModule(Asked):
         told = self.inside(POOL + POOL.replace('"p"', '"q"'), error('"blue-pool" already exists', "module.m.acme_pool.q"))
         self.assertRegex(told, r"downloaded module.m.*only the module's author can fix it. at main.tf:4")
 
+    def test_a_missing_dependency_there_gets_a_retry_and_names_the_module_once(self):
+        told = self.inside(POOL.replace("blue", "red") + JOB.replace("blue", "red"),
+                           error('creating job: "red-pool" not found', "module.m.acme_job.j"))
+        self.assertEqual((1, 1), (told.count("Run it again"), told.count("in the downloaded")))
+
     def test_it_is_said_once(self):
         pools = "".join(POOL.replace('"p"', f'"{name}"') for name in "pqr")
         told = self.inside(pools, error('"blue-pool" already exists', "module.m.acme_pool.q"))

@@ -79,6 +79,26 @@ class ALink(InABrowser):
         self.assertEqual(clicked, (self.boxes(), self.panel()))
 
 
+class ASearchAmongCollapsedModules(InABrowser):
+    WINDOW = {**PHONE, "viewport": {"width": 360, "height": 740}}
+
+    def setUp(self):
+        super().setUp()
+        self.write({"main.tf": 'module "a" { source = "./a" }\nmodule "b" { source = "./b" }\n',
+                    **{f"{name}/main.tf": f'resource "x_{name}" "one" {{}}\nresource "x_{name}" "two" {{}}\n' for name in "ab"}})
+        self.open("-module-depth=0", node="module.a")
+
+    def test_has_room_to_be_tapped_and_then_the_whole_width(self):
+        self.assertGreater(self.page.locator("input").bounding_box()["width"], 80)
+        self.page.tap("input")
+        self.assertGreater(self.page.locator("input").bounding_box()["width"], 300)
+
+    def test_leaves_no_module_in_the_header_that_lacks_the_hit(self):
+        self.page.fill("input", "x_b.one")
+        self.page.click("aside a")
+        self.assertNotIn("module.a", self.page.text_content("#where"))
+
+
 class TheWayBack(InABrowser):
     FIXTURE = "tickets"
     WINDOW = {"viewport": {"width": 1280, "height": 500}}
@@ -94,6 +114,12 @@ class TheWayBack(InABrowser):
             self.page.click("aside a")
             way()
             self.assertEqual(hits, (self.panel(), self.boxes(".hit")))
+
+    def test_leaves_no_old_text_in_the_field(self):
+        self.open(node=VPC)
+        self.page.fill("input", "aws_sqs")
+        self.back()
+        self.assertEqual("", self.page.input_value("input"))
 
     def test_keeps_the_position_and_the_folds_of_the_panel(self):
         for way in (self.back, self.page.go_back):

@@ -33,6 +33,37 @@ class AStack(InABrowser):
         self.assertRegex(self.panel(), r"queue\s+the outputs that it takes are not known")
 
 
+class TheSearch(InABrowser):
+    FIXTURE = "platform"
+
+    def test_finds_the_stack_that_has_an_output_or_an_environment(self):
+        self.write({"dns/zone.tf": 'variable "zone" {}', "dns/prod.tfvars": 'zone = "a"', "dns/trial.tfvars": 'zone = "b"'})
+        self.open()
+        for text, stack, line in (("subnet", "network", 'output "subnet"'), ("trial", "dns", 'environment "trial.tfvars"')):
+            self.page.fill("input", text)
+            self.assertEqual(([stack], [stack]), (self.links(), self.boxes(".hit")))
+            self.assertIn(line, self.panel())
+
+
+class ALossInAReader(InABrowser):
+
+    def setUp(self):
+        super().setUp()
+        state = 'terraform {\n  backend "local" { path = "own.tfstate" }\n}\n'
+        self.write({"net/main.tf": state + 'output "zone" { value = "a" }\n', "files/main.tf": state + (
+            'data "terraform_remote_state" "net" {\n  backend = "local"\n  config = { path = "../net/own.tfstate" }\n}\n'
+            'resource "aws_ebs_volume" "home" { availability_zone = data.terraform_remote_state.net.outputs.zone }\n')})
+        self.edit(('"a"', '"b"'), name="net/main.tf")
+        self.open("-since=HEAD")
+
+    def test_stands_under_losses_with_its_cause(self):
+        self.assertRegex(self.panel(), r"(?s)\ALosses.*aws_ebs_volume.home is replaced.*net/main.tf")
+
+    def test_is_found_by_the_search(self):
+        self.page.fill("input", "aws_ebs_volume")
+        self.assertIn("files: aws_ebs_volume.home (destroy)", self.links())
+
+
 class ARenamedOutput(InABrowser):
     FIXTURE = "platform"
 
@@ -43,7 +74,7 @@ class ARenamedOutput(InABrowser):
 
     def test_is_the_reason_of_the_risk_in_the_panel_of_each_reader(self):
         self.click("live/shop")
-        self.assertRegex(self.panel(), r"cluster: The output value name .* is removed")
+        self.assertRegex(self.panel(), r"shop\s+Not known: The output value name of cluster is removed")
 
     def test_opens_its_stack_with_the_readers(self):
         self.click("cluster")

@@ -36,11 +36,13 @@ GITLAB_JOB = re.findall(r"(?s)```yaml\n(minigraph:\n.*?)```", MANUAL)[0]
 # under the unit's path from the root of the repository, so minigraph has to run there.
 TERRAGRUNT_LINES = re.findall(r"(?s)```text\n(terragrunt .*?)```", MANUAL)[0]
 TERRAGRUNT_IN_CACHE = re.findall(r"`(terragrunt run .*?)`", MANUAL)[0]
-NO_SETUP = "{name: none, inputs: {tofu_wrapper: {}, python-version: {}}, runs: {using: composite, steps: [{run: ':', shell: bash}]}}"
+NO_SETUP = ("{name: none, inputs: {tofu_wrapper: {}, python-version: {}},"
+            " runs: {using: composite, steps: [{run: 'true', shell: bash}]}}")
 SETUP_PYTHON = re.findall(r"actions/setup-python@\w+", MANUAL)
 SETUP_UV = re.findall(r"astral-sh/setup-uv@\w+", (ACTION / "action.yml").read_text())[0]
 GETS_UV = json.dumps({  # stands in for that action
-    "name": "uv", "inputs": {name: {} for name in ("version", "enable-cache", "add-problem-matchers", "ignore-empty-workdir")},
+    "name": "uv",
+    "inputs": {name: {} for name in ("version", "enable-cache", "add-problem-matchers", "ignore-empty-workdir")},
     "outputs": {"uv-path": {"value": "${{ steps.find.outputs.path }}"}},
     "runs": {"using": "composite",
              "steps": [{"id": "find", "shell": "bash", "run": 'echo "path=$(command -v own-uv)" >> "$GITHUB_OUTPUT"'}]}})
