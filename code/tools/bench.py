@@ -6,6 +6,7 @@
     python3 code/tools/bench.py --questions --startup      these parts alone; --help lists the others
     python3 code/tools/bench.py --modules                  1,000 and 10,000 instances in modules
     python3 code/tools/bench.py --against HEAD~3           the plain stacks beside a commit, or another main.py
+    python3 code/tools/bench.py --everyday --against HEAD  questions on large inputs, beside that commit
     python3 code/tools/bench.py --all                      every part at its full size, before a release
     python3 code/tools/bench.py --tiny                     every part once, only to see that it still runs
 
@@ -23,6 +24,7 @@ import sys
 from collections.abc import Callable, Sequence
 
 from benchmarks.engine import bench_against, bench_commands
+from benchmarks.everyday import bench_everyday
 from benchmarks.growth import bench_growth
 from benchmarks.large_stacks import bench_blocks, bench_edits, bench_platform, bench_values
 from benchmarks.layout import bench_layout
@@ -36,7 +38,7 @@ from benchmarks.startup import bench_startup
 
 # Our own peak of memory counts for each later child. So the first needs little, and the last imports main.py.
 PARTS: dict[str, Callable[[argparse.Namespace], list[str]]] = {
-    "growth": bench_growth,
+    "growth": bench_growth, "everyday": bench_everyday,
     "questions": bench_questions, "joins": bench_joins, "startup": bench_startup, "modules": bench_modules,
     "lookups": bench_lookups, "declared": bench_declared, "repositories": bench_repositories,
     "edits": bench_edits, "blocks": bench_blocks, "platform": bench_platform, "values": bench_values,
@@ -74,7 +76,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     """Run what was asked for, print the tables, and return 1 where a target was missed."""
     options = read_options(arguments)
     asked = [bench for part, bench in PARTS.items() if options.all or getattr(options, part)]
-    asked += [bench_against] if options.against else []
+    asked += [bench_against] if options.against and not options.everyday else []
     if options.tiny:
         options.against = options.against or "HEAD"
         for bench in asked or [bench_commands, bench_against, *PARTS.values()]:

@@ -150,16 +150,21 @@ SHAPES: tuple[Callable[[int], Shape], ...] = (
     long_depends_on, accepted_losses, refusals)
 
 
+def write_shape(shape: Shape, directory: Path) -> None:
+    """Commit the old files of a shape in a directory, and write the new ones."""
+    for files in (shape.before, shape.after):
+        for path, text in {**files, ".gitignore": "log.txt\n*.tfstate*\n"}.items():
+            (directory / path).parent.mkdir(parents=True, exist_ok=True)
+            (directory / path).write_text(text)
+        if files is shape.before:
+            commit_all(directory)
+
+
 def costs_of(shape: Shape, runs: int) -> dict[str, Cost]:
     """Return the least that each command of a shape takes."""
     with tempfile.TemporaryDirectory(prefix="minigraph-bench-") as name:
         directory = Path(name)
-        for files in (shape.before, shape.after):
-            for path, text in {**files, ".gitignore": "log.txt\n*.tfstate*\n"}.items():
-                (directory / path).parent.mkdir(exist_ok=True)
-                (directory / path).write_text(text)
-            if files is shape.before:
-                commit_all(directory)
+        write_shape(shape, directory)
         return {command: min((measure(minigraph_command(directory, command), directory, (0, 2, 3))
                               for _ in range(1 if command == "apply" else runs)), key=lambda cost: cost.processor)
                 for command in shape.commands}
