@@ -327,6 +327,14 @@ class AnEditReachesTheStacksBehind(Across):
         self.edit()
         self.assertRegex(self.review().out, r"edited +net: .*\n +fail +reads +app: ")
 
+    def test_a_question_in_one_stack_looks_only_at_the_edits_of_those_that_it_reads(self):
+        bucket = block("aws_s3_bucket.a", 'bucket = "10.0."')
+        self.stacks(self.NET_ID + bucket, app=self.APP + bucket, far=bucket)
+        for name in ("net", "app", "far"):
+            self.edit(file=f"{name}/main.tf")
+        said = run(self.path("app"), "order", "-since=HEAD", "-json").out
+        self.assertEqual((True, False), ("net/main.tf" in said, "far/main.tf" in said))
+
     def test_also_one_that_is_edited_too(self):
         self.stacks(self.NET_ID, app=self.APP + block("aws_sqs_queue.q", "delay_seconds = 1"))
         self.edit()

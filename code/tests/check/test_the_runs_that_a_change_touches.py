@@ -41,6 +41,14 @@ class WhatTouchesAStack(Specs):
             "app/main.tf": block('variable "x"') + block("x_y.a", f"v = {code}"),
             "data/a.json": "«1¦2»"}))
 
+    def test_a_path_in_a_local_of_terragrunt_only_where_it_is_used(self):
+        self.agree("""
+            inputs = { x = local.script }  ->  app: an expression reads this file
+            inputs = { x = run_cmd(local.script) }  ->  app: an expression may read this file
+            inputs = { x = 1 }  ->  nothing""", lambda line: self.touched({
+            "app/main.tf": block('variable "x"') + block("x_y.a", "v = var.x"), "data/a.sh": "«1¦2»",
+            "app/terragrunt.hcl": block("locals", 'script = "../data/a.sh"') + line}))
+
     def test_a_path_is_worked_out_for_each_instance_only_if_it_depends_on_that(self):
         for path, times in ("../data/${count.index}.json", 3), ("../data/2.json", 1):
             with self.subTest(path), mock.patch.object(main.Files, "text", autospec=True, return_value="") as spy:
