@@ -64,7 +64,7 @@ def switched_off() -> Iterator[None]:
                 (main.Forecast, "plan", lambda forecast, **_: whole_plan(forecast)),
                 (main.Forecast, "pending_behind",
                  lambda forecast, node, asker, is_inherited: pending_behind(forecast, node, asker, False)),
-                (main.WayBack, "changes_behind", main.WayBack.changes_behind.__wrapped__),
+                (main.Trail, "changes_behind", main.Trail.changes_behind.__wrapped__),
                 (main.Scales, "weigh_together", lambda *_: None),
                 (main.Snapshot, "load_once", main.Snapshot.load),
                 (main, "FINDING_RULES", {name: rule._replace(slow_looks=()) for name, rule in main.FINDING_RULES.items()}),
