@@ -150,6 +150,16 @@ class TheRules(Committed):
         self.assertEqual([], [kind for kind in main.OpenKind if f"| `{kind.value}` |" not in page])
 
 
+class TheRaceOfTheTutorial(Committed):
+
+    def test_fails_in_each_first_apply_and_in_no_second_one(self) -> None:
+        folders = [shutil.copytree(FIXTURES / "race", self.path(str(number))) for number in range(10)]
+        for status in (1, 0):
+            runs = [subprocess.Popen([sys.executable, cases.compiled(CODE / "main.py"), "apply"], cwd=each,
+                                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) for each in folders]
+            self.assertEqual([status] * 10, [each.wait() for each in runs])
+
+
 class PastedRecipes(Committed):
 
     def recipe(self, page: str, word: str):

@@ -27,11 +27,11 @@ from typing import Any
 from collections.abc import Sequence
 from unittest import mock
 
+import baselines
 import cases
 import cross
 import pictures
 import support
-from baselines import PLACE
 from documents import source_page
 from documents.examples import MANUAL, PAGES, README, TOP, Block, Typed, blocks, clone, prose, save_files, typed_in, with_own_tmp
 from support import CODE, FIXTURES, main
@@ -62,7 +62,7 @@ def noting_places(item: Typed, number: int, document: str) -> str:
     homes += sorted({*re.findall(r"-chdir=([\w/-]+)", document)}) if "json" in item.command else []
     return "".join(f'for home in {" ".join(homes)}; do (cd "$home"; sed -n {line}p {file}; git show HEAD:./{file}'
                    f' | sed -n {line}p); done 2>/dev/null | grep -q . || echo {file}:{line} >> "$ABSENT/{number}"\n'
-                   for file, line in sorted({*PLACE.findall(item.shown)}))
+                   for file, line in sorted({*baselines.PLACE.findall(item.shown)}))
 
 
 def played(path: Path, short: bool = True) -> list[Typed]:
@@ -315,6 +315,15 @@ class Additions(unittest.TestCase):
             self.assertIn("Resources: 2 added", self.said(name, "apply"))
             self.assertIn("No changes.", self.said(name, "plan"))
             self.assertIn("Resources: 2 destroyed", self.said(name, "destroy"))
+
+    def test_the_new_type_changes_no_verdict(self) -> None:
+        every = (baselines.parse_case(path.read_text(encoding="utf-8")) for path in baselines.case_paths())
+        cases = [each for each in every if "null_resource" in each.written]
+        self.assertGreater(len(cases), 1)
+        for case in cases:
+            with self.subTest(case.written), baselines.repository_of(case):
+                found = json.loads(self.said(".", "review", "-since=HEAD", *case.options, "-json"))
+                self.assertEqual(case.expected["verdict"], [found["verdict"]])
 
     def test_the_new_backend_joins_a_reader_to_its_writer(self) -> None:
         with support.temporary_directory() as name:

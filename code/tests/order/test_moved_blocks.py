@@ -63,7 +63,7 @@ class Moves(Engine):
         self.applied(thing("a"))
         before = self.text()
         self.root(call("m") + moved("T.a", "module.m.T.b"), m=thing("b", "input = 1 / 3"))
-        with mock.patch.object(main.Apply, "save"):
+        with mock.patch.object(main.Recording, "save"):
             self.assertIn("# (moved from terraform_data.a)", self.done("apply"))
         self.assertEqual(("module.m.b", "", before), (self.held(), self.actions(), self.text("terraform.tfstate.backup")))
 

@@ -11,6 +11,7 @@ import unittest
 from collections.abc import Iterator
 from unittest import mock
 
+import main
 from documents.source_page import COPY, PAGE
 from support import CODE, FIXTURES, InStack, run
 
@@ -171,13 +172,20 @@ class TheFirstPart(unittest.TestCase):
 
 class TheLesson(unittest.TestCase):
 
-    def test_all_that_its_page_shows_stands_in_the_first_two_parts_within_2000_lines(self) -> None:
+    def test_all_that_its_page_shows_stands_in_the_first_two_parts_within_1400_lines(self) -> None:
         listed = {name.partition(".")[0] for name, _ in COPY.findall(PAGE.read_text(encoding="utf-8"))}
         found = {node.name: node for node in TREE.body if getattr(node, "name", "") in listed}
         self.assertIn("plan_nodes", listed)
         self.assertEqual(listed, found.keys())
         self.assertEqual({"GRAPH", "LESSON"}, {part_at(node.lineno) for node in found.values()})
-        self.assertLess(max(node.end_lineno for node in found.values()), 2000)
+        self.assertLess(next(at for _, name, at in BANNERS if name == "READ"), 1400)
+
+
+class ARecord(unittest.TestCase):
+
+    def test_refuses_a_field_without_a_default_behind_one_that_has_one(self) -> None:
+        with self.assertRaisesRegex(TypeError, "Pair.second"):
+            type(main.NamedTuple)("Pair", (), {"__annotations__": {"first": "int", "second": "int"}, "first": 1})
 
 
 class TheEngineAlone(InStack):
