@@ -436,6 +436,12 @@ class AJournalWithoutAStateFile(AfterAKill):
             self.assertIn('has local_file.f["b"],', unwrapped(self.refused(*command.split())))
         self.assertEqual("b", self.text("b.txt"))
 
+    def test_lets_a_destroy_take_an_instance_that_another_value_of_a_variable_has_made(self):
+        self.root(self.instances([]).replace("[]", "var.keys") + block('variable "keys"', 'default = ["a"]') + OTHER)
+        self.assertIn("another branch", self.refused("apply"))
+        self.done("destroy")
+        self.assertFalse(os.path.exists(self.path("b.txt")))
+
     def test_stops_for_a_replacement(self):
         self.root(self.instances(["a", "b"], '"mine"') + OTHER)
         self.assertIn("The journal may belong to another branch", self.refused("apply"))
