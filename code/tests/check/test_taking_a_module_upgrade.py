@@ -239,7 +239,7 @@ class ADownloadIsWeighedLikeALocalCopy(Upgrading):
 class APassNamesWhatItReplaces(Upgrading):
 
     def test_a_new_keeper_surely_replaces_unless_it_is_null(self):
-        rows = "- replace `module.m.random_id.r`, which takes 1 more along\n"
+        rows = "- replace `module.m.random_id.r`, which takes `module.m.vsphere_tag.k` along\n"
         for value, expected in (('""', rows), ("false", rows), ("null", "")):
             comment = self.upgrade(block("random_id.r", f"keepers = {{ a = 1«¦, b = {value}» }}")
                                    + block("vsphere_tag.k", "category_id = random_id.r.hex"))

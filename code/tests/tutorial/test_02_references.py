@@ -1,7 +1,7 @@
 """Stage 2: every reference is an edge, from a block to what it needs.
 
 Read next, in outputs/docs/source.md: template_parts(), argument_uses(), reference_target(), edges_of(), needs_of(),
-config_graph(), resource_graph() and contract().
+config_graph() and resource_graph().
 """
 import unittest
 

@@ -1,6 +1,6 @@
 """Stage 6: the plan becomes a second graph, whose nodes are steps that create, update or destroy.
 
-Read next, in outputs/docs/source.md: effective_cbd(), steps_of(), apply_graph() and with_instances().
+Read next, in outputs/docs/source.md: effective_cbd(), steps_of() and apply_graph().
 """
 from unittest import mock
 
