@@ -327,6 +327,14 @@ class AnEditReachesTheStacksBehind(Across):
         self.edit()
         self.assertRegex(self.review().out, r"edited +net: .*\n +fail +reads +app: ")
 
+    def test_a_new_loop_fails_in_the_job_of_the_stack_that_closes_it_and_in_no_other(self):
+        self.stacks(self.NET_ID, app=self.APP, far=block("aws_vpc.a", 'cidr_block = "10.0.0.0/16"'))
+        self.files({"net/more.tf": reads("app")})
+        self.edit(file="far/main.tf")
+        asked = [run(self.path(place), "review", "-since=HEAD", *words)
+                 for place, *words in ([""], ["net"], ["", "net"], ["", "far"])]
+        self.assertEqual([(1, True)] * 3 + [(0, False)], [(each.status, "Cycle: app -> net" in each.out) for each in asked])
+
     def test_a_question_in_one_stack_looks_only_at_the_edits_of_those_that_it_reads(self):
         bucket = block("aws_s3_bucket.a", 'bucket = "10.0."')
         self.stacks(self.NET_ID + bucket, app=self.APP + bucket, far=bucket)
