@@ -6,7 +6,7 @@ from pathlib import Path
 
 from benchmarks.engine import other_program
 from benchmarks.growth import Shape, repeated, with_edit, write_shape
-from benchmarks.measuring import MAIN, measure, minigraph_command
+from benchmarks.measuring import MAIN, Cost, measure, minigraph_command
 from benchmarks.tables import print_table
 
 BACKEND = 'terraform {\n  backend "s3" {\n    bucket = "states"\n    key    = "NAME"\n  }\n}\n'
@@ -24,7 +24,7 @@ def one_of_many_edited(size: int) -> Shape:
     """A question in one stack, while 500 stacks have edits."""
     error = "Error: creating SQS Queue (s1-1): QueueAlreadyExists\n\n  with aws_sqs_queue.q1,\n"
     questions = ("explain error.txt", "why aws_sqs_queue.q1 -since=HEAD", "order -since=HEAD")
-    return with_edit({**queues(size // 2, 30), "s1/error.txt": error}, *(f"-chdir=s1 {each}" for each in questions))
+    return with_edit({**queues(size // 2, 30), "s1/error.txt": error}, *(f"s1: {each}" for each in questions))
 
 
 def only_one_edited(size: int) -> Shape:
@@ -69,7 +69,7 @@ def job_for_one_stack(size: int) -> Shape:
                 'resource "aws_subnet" "n@" { vpc_id = data.terraform_remote_state.up.outputs.id }\n', 20)
         files[f"s{at}/main.tf"] = BACKEND.replace("NAME", f"s{at}") + text
     return Shape(files, {"s0/main.tf": files["s0/main.tf"].replace("10.0.", "10.1.")},
-                 [f"-chdir=s0 review -since=HEAD{each}" for each in FORMATS])
+                 [f"s0: review -since=HEAD{each}" for each in FORMATS])
 
 
 def protected_cascade(size: int) -> Shape:
@@ -84,6 +84,14 @@ SHAPES: list[Callable[[int], Shape]] = [one_of_many_edited, only_one_edited, new
                                         waiting_calls, job_for_one_stack, protected_cascade]
 
 
+def least_cost(directory: Path, command: str, source: Path, runs: int) -> Cost:
+    """Return the least that a command takes. An earlier program may refuse what is new."""
+    stack, _, words = command.rpartition(": ")
+    allowed = (0, 2, 3) if source is MAIN else (0, 1, 2, 3)
+    costs = [measure(minigraph_command(directory / stack, words, source), directory, allowed) for _ in range(runs)]
+    return min(costs, key=lambda cost: cost.processor)
+
+
 def bench_everyday(options: argparse.Namespace) -> list[str]:
     """Print what everyday questions take on large inputs. With --against, that program runs them too."""
     rows, took = [], {}
@@ -93,11 +101,9 @@ def bench_everyday(options: argparse.Namespace) -> list[str]:
             shape, directory = make(40 if options.tiny else 1000), Path(holder, make.__name__)
             write_shape(shape, directory)
             for command in shape.commands:
-                words = command.replace("-chdir=", f"-chdir={directory}/")
-                costs = [min((measure(minigraph_command(directory, words, source), directory, (0, 1, 2, 3))
-                              for _ in range(options.runs)), key=lambda cost: cost.processor) for source in sources]
+                costs = [least_cost(directory, command, source, options.runs) for source in sources]
                 took[make, command] = costs[0].processor
-                rows.append((f"{make.__name__}: {command}",
+                rows.append((f"{make.__name__}, {command}",
                              *(*(f"{each.processor:.2f}", f"{each.mebibytes:.0f}") for each in costs)))
     print("\nEveryday questions")
     print_table(("input and command", "cpu", "MiB", *("its cpu", "its MiB") * bool(options.against)), rows)
