@@ -1,6 +1,6 @@
 """Stage 1: the *.tf.json files of a directory become one configuration.
 
-Read next, in outputs/docs/source.md: declare().
+Read next, in outputs/docs/source.md: read_json() and declare().
 """
 import unittest
 
