@@ -68,7 +68,7 @@ MECHANISMS = {
     "dormant_changes": (empty, "moves/renamed-block-that-is-off-by-default-fails-without-a-backend"),
     "Observer.with_other_values": (empty, "files/edited-file-that-a-non-default-value-would-choose-is-a-risk"),
     "Scales.stakes_behind": (empty, "tfvars/edited-file-named-just-tfvars-json-is-a-risk"),
-    "Scales.outputs_passed_on": (empty, "remote-state/edited-output-relayed-by-a-module-to-a-bucket-is-a-risk"),
+    "Scales.outputs_passed_on": (empty, "remote-state/edited-output-relayed-by-a-module-to-a-bucket-fails"),
     "Scales.lookups_hit": (empty, "data-sources/lookup-of-a-parameter-that-an-output-renames-is-a-risk"),
     "Scales.stakes_of_directory": (nothing, "files/edited-unlinked-tf-file-beside-a-linked-one-may-replace-the-vpc"),
     "losses_in_other_runs": (lambda *_: ([], []), "variables/renamed-bucket-that-exists-only-if-the-stage-is-prod-is-a-risk"),
