@@ -73,6 +73,12 @@ class OneThatComesLater(Explaining):
         self.assertIn("depends_on = [aws_iam_role_policy.free]", said)
         self.assertNotIn("cannot work", said)
 
+    def test_is_not_blamed_beside_a_grant_whose_actions_the_files_do_not_spell(self):
+        text = ROLE + FUNCTION + LOGS + policy("late", "ec2:CreateNetworkInterface", "aws_cloudwatch_log_group.g.arn")
+        attached = block("aws_iam_role_policy_attachment.a", "role = aws_iam_role.r.name", 'policy_arn = "managed"')
+        for other in (attached, policy("wide", "ec2:*"), policy("begun", "ec2:Create*")):
+            self.assertNotIn("cannot work", self.explained(text + other, REFUSED))
+
     def test_is_blamed_if_it_alone_names_the_refused_action(self):
         text = ROLE + FUNCTION + LOGS + policy("late", "ec2:CreateNetworkInterface", "aws_cloudwatch_log_group.g.arn")
         self.assertIn("aws_iam_role_policy.late depends on", self.explained(text + policy("free", "s3:GetObject"), REFUSED))
@@ -90,6 +96,10 @@ class OneThatComesEarlier(Explaining):
         said = self.explained(self.TEXT, f"{log}Error: {NO_QUEUE}\n\n  with x_job.j,\n")
         self.assertIn("other files have been applied", said)
         self.assertNotIn("time_sleep", said)
+
+    def test_contradicts_nothing_if_a_paste_only_lacks_its_lines(self):
+        plan = "  # x_queue.q will be created\n  # x_job.j will be created\nPlan: 2 to add, 0 to change, 0 to destroy.\n"
+        self.assertNotIn("other files", self.explained(self.TEXT, failed("x_job.j", NO_QUEUE, plan)))
 
 
 class InADestroy(Explaining):
