@@ -436,6 +436,11 @@ class AJournalWithoutAStateFile(AfterAKill):
             self.assertIn('has local_file.f["b"],', unwrapped(self.refused(*command.split())))
         self.assertEqual("b", self.text("b.txt"))
 
+    def test_stops_a_destroy_if_a_variable_decides_only_an_argument(self):
+        self.root(self.instances(["a"], "var.text") + block('variable "text"', 'default = "a"') + OTHER)
+        self.assertIn("another branch", self.refused("destroy"))
+        self.assertEqual("b", self.text("b.txt"))
+
     def test_lets_a_destroy_take_an_instance_that_another_value_of_a_variable_has_made(self):
         self.root(self.instances([]).replace("[]", "var.keys") + block('variable "keys"', 'default = ["a"]') + OTHER)
         self.assertIn("another branch", self.refused("apply"))
