@@ -70,6 +70,8 @@ USES = {
     "former map key": block("locals", "map = { a = 1«, (upper(@)) = 2¦» }")
     + block("terraform_data.a", "triggers_replace = local.map"),
     "missing key": bucket('bucket = local.stage == "old" ? "a" : { a = "a" }[upper(@)]'),
+    "repeated key": bucket('tags = { for n in local.stage == "old" ? [1] : [1, 2] : jsonencode({ a = upper(@) }) => n }'),
+    "missing key in quotes": bucket('bucket = local.stage == "old" ? "a" : { a = "a" }[jsonencode({ a = upper(@) })]'),
     "wrong number": bucket('bucket = local.stage == "old" ? "a" : tonumber(upper(@))'),
     "wrong address": bucket('bucket = local.stage == "old" ? "a" : cidrhost(upper(@), 1)'),
     "wrong count": bucket('count = local.stage == "old" ? 1 : upper(@)', 'bucket = "a"'),
