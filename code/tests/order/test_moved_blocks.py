@@ -36,6 +36,7 @@ class Moves(Engine):
         for text, words in ((thing("a") + moved("T.a", "T.b"), "still declared"),
                             (thing("a", "count = 1") + moved("T.a[0]", "T.b"), "still declared"),
                             (moved("T.a", "T.b") + moved("T.b", "T.a"), "form a cycle"),
+                            (moved("T.a[0]", "T.a[0]"), "to the same address"),
                             (moved("T.a", "T.b") + moved("T.a", "T.c"), "on the same side"),
                             (moved("T.a", "random_pet.b"), "of one type"), (moved("T.a[local.x]", "T.b"), "written out")):
             self.root(text)
