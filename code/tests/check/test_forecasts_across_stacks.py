@@ -121,6 +121,14 @@ class TheWorstCaseStands(Crossing):
             files = {"net/terragrunt.hcl": "", "app/terragrunt.hcl": unit(setting), "app/main.tf": disk('"x"')}
             self.assertNotEqual(PASS, self.status(output("name", f'"«a¦b»" # {len(setting)}'), "", files=files), setting)
 
+    def test_if_the_names_of_all_outputs_are_the_keys_of_a_block(self):
+        texts = {"net/main.tf": output("a", "1") + f"«{output('b', '2')}¦»", "net/terragrunt.hcl": "inputs = {}\n",
+                 "app/main.tf": block('variable "all"') + disk("each.key", "for_each = var.all"),
+                 "app/terragrunt.hcl": unit("inputs = { all = dependency.net.outputs }")}
+        self.commit(side_of(texts, 1))
+        self.files(side_of(texts, 2))
+        self.assertIn(self.review().status, (RISK, FAIL))
+
     def test_if_an_output_is_in_a_provider(self):
         app = block('provider "aws"', block("assume_role", f"role_arn = {NET}.role")) + disk('"x"')
         self.assertNotEqual(PASS, self.status(output("role", '"«a¦b»"'), app))
