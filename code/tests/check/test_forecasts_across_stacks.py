@@ -97,6 +97,20 @@ class AReaderIsAStackLikeAnyOther(Crossing):
         told = re.findall(r"output\.(\w+) changes at.*?\* (\S+)", unwrapped(self.review().out))
         self.assertEqual([("zone", "aws_ebs_volume.a"), ("other", "aws_ebs_volume.b")], told)
 
+    def test_a_writer_is_not_blamed_for_what_the_reader_does_itself(self):
+        self.change(output("team", '"«a¦b»"'), disk('"«x¦y»"', f"tags = {{ team = {NET}.team }}"))
+        self.assertNotIn("has the edit that stops", unwrapped(self.review().out))
+        self.change(output("zone", '"«x¦y»"'), disk(f"{NET}.zone", 'tags = { team = "«a¦b»" }'))
+        self.assertIn("has the edit that stops", unwrapped(self.review().out))
+
+    def test_it_keeps_its_findings_if_it_is_named_beside_its_writers(self):
+        uses = {"z": f"{NET}.zones.a", "gone": f"{NET}.zones.b"}
+        for name, zones in (("z", '{ a = "«x¦y»" }'), ("gone", '{ a = "x"«, b = "y"¦» }')):
+            self.change(output("zones", zones), disk(uses[name], 'tags = { team = "«a¦b»" }'))
+            whole = self.review().status
+            self.assertNotIn(whole, (PASS, RISK))
+            self.assertEqual([whole] * 2, [self.review(*paths).status for paths in (("net", "app"), ("app", "net"))])
+
     def test_an_apply_that_must_fail_stops_the_change(self):
         app = block("aws_security_group.a", 'name = "a"', f"description = {NET}.zone",
                     block("lifecycle", "create_before_destroy = true"))
