@@ -132,6 +132,19 @@ class ItsEnvironment(Protecting):
             self.begin(self.PROD, **{"app/main.tf": BACKEND + block('variable "stage"', default) + table})
             self.assertEqual([3, 0], [self.edit(old, "10.9.", "app/main.tf") for old in ("10.0.", "10.5.")], default)
 
+    def test_is_tried_with_a_variable_that_the_change_deletes(self):
+        old = block('variable "stage"', 'default = "dev"') + block("aws_vpc.a", 'cidr_block = "10.0.0.0/16"')
+        self.begin(self.PROD, **{"app/main.tf": BACKEND + old})
+        self.assertEqual(3, self.edit(old, block("aws_vpc.a", 'cidr_block = "10.9.0.0/16"'), "app/main.tf"))
+
+    def test_is_in_doubt_if_a_variable_contradicts_a_part_of_a_name(self):
+        cases = {("dev-portal", "prod"): 3, ("tools/test_runner", "production"): 3, ("dev-portal", "dev"): 0,
+                 ("dev/portal", "prod"): 0}
+        for (folder, stage), status in cases.items():
+            self.begin(self.PROD, **{"prod/main.tf": NETWORK, f"{folder}/terraform.tfvars": f'stage = "{stage}"\n',
+                                     f"{folder}/main.tf": NETWORK + block('variable "stage"', "")})
+            self.assertEqual(status, self.edit("10.0.", "10.9.", f"{folder}/main.tf"), (folder, stage))
+
     def test_makes_a_destroy_a_risk_if_nothing_shows_it(self):
         self.assertEqual([3], self.statuses({"shared/main.tf": NETWORK}, "shared/main.tf"))
         self.assertEqual(0, self.edit('"web"', '"shop"', "shared/main.tf"))
