@@ -8,7 +8,7 @@ import random
 import re
 import shutil
 
-from native import Committed, block
+from native import ROOT_MODULE, Committed, block
 from support import main, sampled
 
 TYPES = ("aws_iam_role", "aws_iam_policy", "aws_s3_bucket", "aws_s3_bucket_policy", "aws_vpc", "x_y")
@@ -445,3 +445,17 @@ class AnOverview(Committed):
         self.root(block("x_y.a"))
         style = re.search(r'(?s)<style id="picture">(.*?)</style>', self.done("graph", "-format=html"))[1]
         self.assertEqual([], re.findall(r"var\(|#\w{8}\b|#\w{4}\b|~|rgba", style))
+
+
+class WhatAChangeLeavesUnchecked(Pictured):
+
+    def setUp(self):
+        super().setUp()
+        self.commit({"main.tf": ROOT_MODULE + block("x_y.a"), "run.sh": "terraform apply\n"})
+        self.files({"main.tf": ROOT_MODULE + block("x_y.a") + "# soon\n", "run.sh": "terraform apply -target=x_y.a\n"})
+
+    def test_is_listed_on_the_page(self):
+        self.assertRegex(self.done("graph", "-since=HEAD", "-format=html"), r'\["Not checked", \["run.sh: It changes -target')
+
+    def test_keeps_a_picture_from_saying_that_nothing_changes(self):
+        self.assertIn("No resource is known to change.", self.done("graph", "-since=HEAD", "-format=svg"))
