@@ -116,6 +116,14 @@ class WhatDecidedTheTime(Logged):
                 30s          ███████████████ app""")
 
 
+class AnErrorAfterItsStep(Logged):
+
+    def test_is_told_without_the_advice_to_apply_again(self):
+        told = self.report(log("a+; a=1") + "\nError: Resource postcondition failed\n\n  with x_y.a,\n")
+        self.assertIn("Error: Resource postcondition failed", told)
+        self.assertNotIn("apply again", told)
+
+
 class ALostRace(Logged):
 
     def test_it_says_what_became_of_the_missing_dependency(self):
