@@ -24,6 +24,11 @@ class AQuestionAboutOneInstance(Stacks):
         self.assertEqual(1, status)
         self.assertIn("it waits only for terraform_data.oven[0]", said)
 
+    def test_takes_a_number_for_the_key_that_it_becomes(self):
+        text = thing("k", 'for_each = toset(["0", "1"])') + thing("a", "input = terraform_data.k[0].id")
+        asked = [self.asked(text, "why", "terraform_data.a", f'terraform_data.k["{key}"]')[0] for key in "01"]
+        self.assertEqual([0, 1], asked)
+
     def test_follows_a_local_and_another_resource(self):
         text = block("locals", "id = terraform_data.oven[1].id") + thing("b", "input = local.id") + thing(
             "a", "depends_on = [terraform_data.b]")
