@@ -41,6 +41,7 @@ class AMetaArgument(Mistaken):
         self.gives(thing("a", "count = true"), "this is a bool. Write CONDITION ? 1 : 0.")
         self.gives(thing("a", 'count = ["a"]'), "Put length() around it")
         self.gives(thing("a", "for_each = toset([80])"), "this set has a number.")
+        self.gives(thing("a", 'for_each = toset(["a", null])'), "this set has null. Take that out with compact().")
 
     def test_a_for_each_that_needs_all_instances_of_a_block(self):
         self.gives(thing("a", "count = 2") + thing("b", "for_each = toset(terraform_data.a[*].id)"),
