@@ -394,6 +394,13 @@ class Causes(unittest.TestCase):
         self.assertEqual([], [(node, need) for node, found in graph.items() for need in found if not causes[node, need].text])
 
 
+class AWrongCall(Stacks):
+
+    def test_of_nonsensitive_does_not_end_the_question(self):
+        self.root('resource "x_y" "a" { count = nonsensitive() }\n')
+        self.assertIn("wave 1: x_y.a (?)", self.done("order"))
+
+
 class ExplicitEdges(Stacks):
     """Edges that only depends_on makes are dashed in pictures."""
 

@@ -621,6 +621,10 @@ class SavedPlans(InStack):
                     self.assertIn('\nError: Failed to load "q" as a plan file\n\nThe file is damaged', self.refused(*command))
         self.assertNotIn("terraform.tfstate", self.names())
 
+    def test_a_plan_in_the_place_of_the_state_is_a_damaged_state(self) -> None:
+        write(self.directory, "terraform.tfstate", main.OWN_PLANS[0] + b"\n")
+        self.assertIn("The state file is damaged", self.refused("show"))
+
     def test_what_is_no_plan_is_called_so(self) -> None:
         for name, content in (("text", "hello"), ("empty", ""), ("json", {}), ("zip", b"PK\x03\x04"), ("bytes", b"\xff\xfe")):
             with self.subTest(name=name):

@@ -221,6 +221,12 @@ class PlanText(Edited):
                 ' . resource "x_y" "b" {\n    }\n')
         self.assertEqual(["create, forget", "forget"], self.actions(text, 1, 0))
 
+    def test_a_damaged_line_of_a_stream_is_passed_over(self):
+        change = {"resource": {"addr": "x_y.a"}, "action": "delete"}
+        lines = [r'{"@level":"info","@message":"x_y.a[\q]: Refreshing state..."}',
+                 json.dumps({"@level": "info", "type": "planned_change", "change": change})]
+        self.assertEqual(["delete"], self.actions("\n".join(lines), 0, 1))
+
     def test_a_stream_has_no_word_for_that(self):
         for word, added, action in (("noop", 1, "forget, create"), ("replace", 0, "create, forget")):
             change = {"resource": {"addr": "x_y.a"}, "action": word, "reason": "cannot_update"}
@@ -229,6 +235,11 @@ class PlanText(Edited):
 
 
 class Forecasts(Edited):
+
+    def test_a_provider_may_have_an_empty_list_of_roles(self):
+        document = {"provider": {"aws": {"assume_role_with_web_identity": []}},
+                    "resource": {"aws_s3_bucket": {"a": {"bucket": "«a¦b»"}}}}
+        self.assertEqual("replace a", self.forecast({"main.tf.json": json.dumps(document, ensure_ascii=False)}))
 
     def test_an_edit_of_store_renews_its_output_and_may_replace(self):
         def stack(attribute, *lines):
