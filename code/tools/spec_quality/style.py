@@ -14,7 +14,7 @@ from pathlib import Path
 MAIN = Path(__file__).resolve().parents[2] / "main.py"
 MOST_BRANCHES, MOST_COLUMNS = 20, 100
 LARGE, WIDE = f"functions with over {MOST_BRANCHES} branches", f"lines over {MOST_COLUMNS} columns"
-KNOWN = {LARGE: 136, WIDE: 998}
+KNOWN = {LARGE: 136, WIDE: 997}
 
 
 def branches_at(node: ast.AST) -> int:
