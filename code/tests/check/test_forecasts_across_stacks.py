@@ -78,6 +78,17 @@ class AValueCrosses(Crossing):
         self.assertEqual(FAIL, ran.status)
         self.assertNotIn("hidden-", json.dumps(json.loads(ran.out)["changes"]))
 
+    def test_and_stays_hidden_if_a_name_in_the_writer_shows_a_secret(self):
+        secret = '"«Kk9secretAAA1¦Kk9secretBBB1»"'
+        writers = {"db_password": output("db_password", secret),
+                   "login": block("locals", f"db_password = {secret}") + output("login", "local.db_password")}
+        for name, net in writers.items():
+            more = {"web": reads("app") + disk("data.terraform_remote_state.app.outputs.zone")}
+            self.change(net, disk(f"{NET}.{name}") + output("zone", f'"x-${{{NET}.{name}}}"'), **more)
+            for words in (["-all"], ["-json"], ["-format=markdown"]):
+                ran = self.review(*words)
+                self.assertEqual((FAIL, []), (ran.status, re.findall("Kk9secret", ran.out + ran.err)), (name, words))
+
     def test_through_a_stack_that_hands_it_on(self):
         last = reads("app") + disk("each.value", "for_each = data.terraform_remote_state.app.outputs.all")
         hub = output("all", f"{NET}.zones")

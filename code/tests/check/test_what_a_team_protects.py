@@ -182,6 +182,21 @@ class NoDestroySlipsOut(Protecting):
             self.begin(f'resources = ["{pattern}"]', **{"app/main.tf": BACKEND + regions})
             self.assertEqual([2, 0], [self.edit(old, "10.9.", "app/main.tf") for old in ("10.0.", "10.5.")], pattern)
 
+    def test_by_a_new_name_for_its_environment(self):
+        def settings(name):
+            return block(f'environment "{name}"', 'stacks = ["net"]', 'vars = { size = "1" }')
+        network = NETWORK + block('variable "size"')
+        self.commit({"net/main.tf": network, ".minigraph.hcl": settings("prod") + block("protect", 'environments = ["prod"]')})
+        edited = {"net/main.tf": network.replace(*NEW_RANGE), ".minigraph.hcl": settings("staging")}
+        self.assertEqual(2, self.reviewed(edited)[0])
+
+    def test_as_a_secret_that_its_stack_fills_in_an_unknown_stage(self):
+        secret = block("aws_secretsmanager_secret.s", 'name = "s"') + block(
+            "aws_secretsmanager_secret_version.s", "secret_id = aws_secretsmanager_secret.s.id", 'secret_string = "x"')
+        self.begin('environments = ["prod"]', 'except = ["aws_secretsmanager_secret_version.*"]',
+                   **{"app/main.tf": NETWORK + secret})
+        self.assertEqual(3, self.edit(secret, "", "app/main.tf"))
+
     def test_on_the_page_of_a_stack(self):
         self.begin()
         self.assertIn("The protect block at", run(self.path("prod/net"), "graph", "-format=html").out)
