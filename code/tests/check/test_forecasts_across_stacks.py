@@ -181,6 +181,44 @@ class TheWorstCaseStands(Crossing):
             self.assertEqual(RISK, run(self.directory, "review", "-since=HEAD~", "-fail-on=risk").status)
 
 
+class AReaderThatIsNotProven(Crossing):
+    UNPROVEN = block('variable "p"', 'default = "10"') + output("range", '"${var.p}.«0¦1».0.0/16"')
+
+    def test_keeps_the_risk_of_an_environment_that_is_removed(self):
+        app = block('variable "stage"') + disk("var.stage") + block("aws_vpc.a", f"tags = {{ a = {NET}.range }}")
+        self.change(self.UNPROVEN, app, {f"app/{name}.tfvars": f'stage = "{name}"' for name in ("dev", "qa", "prod")})
+        self.assertEqual(PASS, self.review().status)
+        os.remove(self.path("app/prod.tfvars"))
+        self.assertEqual(RISK, self.review().status)
+
+    def test_keeps_the_risk_of_what_may_be_protected(self):
+        app = block("aws_vpc.a", f"cidr_block = {NET}.range")
+        self.change(self.UNPROVEN, app, {".minigraph.hcl": block("protect", 'environments = ["prod"]')})
+        self.assertEqual(RISK, self.review().status)
+
+
+class AJobForOneEnvironment(Crossing):
+    APP = block('variable "stage"') + disk(f"{NET}.zone", 'count = var.stage == "dev" ? 1 : 0')
+    STAGES = {f"app/{name}.tfvars": f'stage = "{name}"' for name in ("dev", "prod")} | {".minigraph.hcl": "".join(
+        block(f'environment "{name}"', 'stacks = ["app"]', f'var_files = ["app/{name}.tfvars"]') for name in ("dev", "prod"))}
+
+    def statuses(self):
+        return [self.review(f"-environment={name}").status for name in ("dev", "prod")]
+
+    def test_tells_what_its_edit_does_to_another_environment_of_a_reader(self):
+        net = block('variable "zone"') + output("zone", "var.zone")
+        self.change(net, self.APP, self.STAGES | {"net/prod.tfvars": 'zone = "«x¦y»"'})
+        self.assertEqual([PASS, FAIL], self.statuses())
+
+    def test_leaves_that_to_another_job_which_has_the_same_edit(self):
+        self.change(output("zone", '"«x¦y»"'), self.APP, self.STAGES)
+        self.assertEqual([FAIL, PASS], self.statuses())
+
+    def test_has_no_empty_row(self):
+        self.change(output("zone", '"«x¦y»"'), self.APP, self.STAGES)
+        self.assertNotRegex(self.review().out, r"(?m)\(prod\): *$")
+
+
 class TheOrderOfTheApplies(Crossing):
 
     def test_is_a_risk_if_new_code_loses_something_with_the_old_outputs(self):
