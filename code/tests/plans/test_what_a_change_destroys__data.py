@@ -197,7 +197,8 @@ class AGuard(Losses):
         for kind, path in sampled(guards, 20):
             setting = path.replace(".", " = { ") + " = true" + " }" * path.count(".")
             lost = "data" if kind.startswith("databricks_") else "a data disk"
-            lost = "This change destroys a protected resource" if re.search("protect|termination", path) else lost
+            refuses = re.search("protect|termination", path) and kind != "hcloud_server"  # whose provider lifts it
+            lost = "This change destroys a protected resource" if refuses else lost
             with self.subTest(kind=kind, guard=path):
                 self.assertEqual(["nothing", lost], [self.deleted(kind), self.deleted(f"{kind}; {setting}")])
 
