@@ -588,6 +588,14 @@ class TheOrderThatOthersAskFor(unittest.TestCase):
             " create_before_destroy (main.tf:2).",
             '-> Two objects cannot both be named "a". Keep create_before_destroy, and change the name too.'])
 
+    def test_a_link_is_not_told_to_take_another_name(self) -> None:
+        text = ('resource "aws_volume_attachment" "a" {}\n'
+                'resource "x_task" "b" {\n  id = aws_volume_attachment.a.id\n  lifecycle { create_before_destroy = true }\n}')
+        sides = [{"volume_id": "vol-1", "device_name": name} for name in ("sdf", "sdg")]
+        link = change("aws_volume_attachment.a", "create, delete", *sides, "device_name")
+        config = main.load_config("", {"": {"main.tf": text}})
+        self.assertEqual(1, len(main.order_asked(link, main.planned_configuration(config), config)))
+
     def test_nothing_is_advised_if_the_names_differ_as_in_the_rotation_of_a_certificate(self) -> None:
         text = ('resource "x_key" "a" { bits = 2 }\n'
                 'resource "x_certificate" "b" {\n  key = x_key.a.id\n  lifecycle { create_before_destroy = true }\n}')
