@@ -24,8 +24,17 @@ class AFileThatIsNotThere(Mistaken):
     def test_names_no_resource_that_writes_another_one(self):
         self.gives(DRAFT + thing("a", 'input = file("d.txt")'), "If a resource writes that file, use an attribute")
 
+    def test_is_told_inside_a_module_too(self):
+        self.root(block('module "m"', 'source = "./m"'), m=thing("a", 'input = file("${path.module}/d.txt")'))
+        for command in ("validate", "plan"):
+            self.assertIn("the file m/d.txt is not there", unwrapped(self.refused(command)))
+
 
 class AMetaArgument(Mistaken):
+
+    def test_is_not_what_a_local_value_of_that_name_is(self):
+        self.root(block("locals", "count = local.count"))
+        self.assertNotIn("instances", self.refused("validate"))
 
     def test_a_computed_key_in_depends_on(self):
         self.gives(thing("a", "count = 2", "depends_on = [terraform_data.a[count.index - 1]]"),
