@@ -10,6 +10,8 @@ from support import run, unwrapped
 
 NET = "data.terraform_remote_state.net.outputs"
 PASS, FAIL, RISK = 0, 2, 3
+WITHOUT_TMP = 'for_each = toset(["data"«, "tmp"¦»])'
+ACCEPT_TMP = "«¦# minigraph:ignore rule=data-loss instance=TYPE.a[tmp] It is empty.\n»"
 
 
 def output(name, value):
@@ -191,6 +193,43 @@ class AReaderThatIsNotProven(Crossing):
         os.remove(self.path("app/prod.tfvars"))
         self.assertEqual(RISK, self.review().status)
 
+    def test_keeps_the_risk_of_data_disks_that_are_not_known(self):
+        disks = block('dynamic "ebs_block_device"', "for_each = var.disks", block("content", 'device_name = "a"'))
+        machine = block("aws_instance.a", f"availability_zone = {NET}.range", disks)
+        self.assertEqual(RISK, self.status(self.UNPROVEN, block('variable "disks"') + machine))
+
+    def test_keeps_the_risk_of_an_error_that_is_not_sure(self):
+        app = block("aws_iam_policy.a", f'policy = file("${{{NET}.tier}}.json")')
+        self.assertEqual(RISK, self.status(output("tier", '"«small¦large»"'), app, files={"app/small.json": "{}"}))
+
+    def test_keeps_its_own_risk_beside_an_accepted_instance(self):
+        stream = ACCEPT_TMP.replace("TYPE", "aws_kinesis_stream") + block(
+            "aws_kinesis_stream.a", WITHOUT_TMP, "name = each.key", "retention_period = «168¦24»")
+        tags = block('provider "aws"', block("default_tags", f"tags = {{ a = {NET}.range }}"))
+        self.assertEqual(RISK, self.status(self.UNPROVEN, stream + tags))
+
+    def test_keeps_the_worst_case_beside_an_accepted_instance(self):
+        net = block('variable "zone"', 'default = "x"') + output("all", '«{ zone = var.zone, v = 1 }¦{ zone = "x", v = 2 }»')
+        app = ACCEPT_TMP.replace("TYPE", "aws_ebs_volume") + disk(f"{NET}.all.zone", WITHOUT_TMP)
+        self.assertEqual(RISK, self.status(net, app, files={"run.sh": "TF_VAR_zone=$ZONE terraform -chdir=net apply\n"}))
+
+    def test_keeps_the_worst_case_beside_its_real_plan(self):
+        self.change(output("name", '"«a¦b»"'), block("aws_db_instance.a", f"db_name = {NET}.name", 'username = "«a¦b»"'))
+        self.files({"app/plan.txt": '  # aws_db_instance.a will be updated in-place\n  ~ resource "aws_db_instance" "a" {\n'
+                                    '      ~ username = "a" -> "b"\n    }\n\nPlan: 0 to add, 1 to change, 0 to destroy.\n'})
+        self.assertEqual(RISK, self.review("-plan=" + self.path("app/plan.txt")).status)
+
+    def test_hands_an_accepted_loss_on_to_a_stack_that_looks_it_up(self):
+        files = "«¦# minigraph:ignore rule=data-loss It is empty.\n»" + block(
+            "aws_efs_file_system.a", f"creation_token = {NET}.range", 'tags = { Name = "shared-files" }')
+        user = block('data "aws_efs_file_system" "a"', 'tags = { Name = "shared-files" }') + disk("data.aws_efs_file_system.a.id")
+        self.assertEqual(RISK, self.status(self.UNPROVEN, files, user=user))
+
+    def test_does_not_blame_a_tag_of_the_provider_for_its_own_deletion(self):
+        tags = block('provider "aws"', block("default_tags", f"tags = {{ a = {NET}.range }}"))
+        self.change(self.UNPROVEN, disk('"x"', WITHOUT_TMP) + tags)
+        self.assertIn("loses data: aws_ebs_volume.a.for_each changes", self.review().out)
+
     def test_keeps_the_risk_of_what_may_be_protected(self):
         app = block("aws_vpc.a", f"cidr_block = {NET}.range")
         self.change(self.UNPROVEN, app, {".minigraph.hcl": block("protect", 'environments = ["prod"]')})
@@ -225,6 +264,20 @@ class TheOrderOfTheApplies(Crossing):
         self.assertEqual(RISK, self.status(output("zones", '«["a", "b"]¦["b", "a"]»'), disk(f"{NET}.zones[«0¦1»]")))
         self.assertIn("Apply net first.", unwrapped(self.review().out))
 
+    def test_is_a_risk_for_one_instance_beside_another_that_is_accepted(self):
+        keys = f'for_each = toset(«concat({NET}.names, ["data", "tmp"])¦{NET}.names»)'
+        app = ACCEPT_TMP.replace("TYPE", "aws_ebs_volume") + disk('"x"', keys)
+        self.assertEqual(RISK, self.status(output("names", '["a"«¦, "data"»]'), app))
+
+    def test_is_a_risk_if_a_unit_gets_its_mocks_before_the_first_output(self):
+        texts = {"net/main.tf": block("aws_sns_topic.a") + f"«¦{output('zone', '"x"')}»", "net/terragrunt.hcl": "inputs = {}\n",
+                 "app/main.tf": block('variable "zone"') + disk("var.zone"),
+                 "app/terragrunt.hcl": block('dependency "net"', 'config_path = "../net"', 'mock_outputs = { zone = "m" }')
+                 + 'inputs = { zone = «"x"¦dependency.net.outputs.zone» }\n'}
+        self.commit(side_of(texts, 1))
+        self.files(side_of(texts, 2))
+        self.assertEqual(RISK, self.review().status)
+
     def test_is_none_if_the_reader_cannot_be_planned_too_early(self):
         self.assertEqual(PASS, self.status(output("«zone¦place»", '"a"'), disk(f"{NET}.«zone¦place»")))
 
@@ -241,6 +294,24 @@ class AnEditedReaderAsksAnUneditedWriter(Crossing):
 
     def test_and_surely_loses_what_gets_another(self):
         self.assertEqual(FAIL, self.status(output("zone", '"b"'), self.APP))
+
+    def test_but_does_not_give_it_the_workspace_of_its_own_job(self):
+        self.change(output("zone", "terraform.workspace"), disk(f"«terraform.workspace¦{NET}.zone»"))
+        with mock.patch.dict(os.environ, TF_WORKSPACE="dev"):
+            self.assertEqual(RISK, run(self.path("app"), "review", "-since=HEAD", "-fail-on=risk").status)
+
+    def test_but_takes_no_value_that_the_plan_of_the_writer_may_contradict(self):
+        self.change(block('variable "zone"') + output("zone", "var.zone"), disk(f'«"x"¦{NET}.zone»'),
+                    {"net/terraform.tfvars": 'zone = "x"\n'})
+        self.assertEqual(PASS, self.review().status)
+        outline = {"outputs": {"zone": {"expression": {"references": ["var.zone"]}}}, "variables": {"zone": {}},
+                   "resources": [{"address": "terraform_data.a", "mode": "managed", "type": "terraform_data", "name": "a"}]}
+        self.files({"net/plan.json": json.dumps({
+            "format_version": "1.2", "terraform_version": "1.9.0", "variables": {"zone": {"value": "y"}},
+            "planned_values": {"root_module": {}}, "configuration": {"root_module": outline},
+            "prior_state": {"format_version": "1.0", "values": {"root_module": {}, "outputs": {"zone": {"value": "y"}}}},
+            "output_changes": {"zone": {"actions": ["no-op"], "before": "y", "after": "y"}}})})
+        self.assertEqual(RISK, self.review("-plan=" + self.path("net/plan.json")).status)
 
     def test_but_takes_no_default_for_the_value(self):
         self.assertEqual(RISK, self.status(block('variable "zone"', 'default = "a"') + output("zone", "var.zone"), self.APP))
