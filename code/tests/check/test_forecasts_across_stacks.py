@@ -74,6 +74,11 @@ class AValueCrosses(Crossing):
         app = block("aws_kms_key.a") + disk('"x"', f"kms_key_id = «aws_kms_key.a.id¦{NET}.key»")
         self.assertNotEqual(PASS, self.status(net, app))
 
+    def test_but_another_way_to_read_an_id_need_not_give_another_one(self):
+        net = block("aws_kms_key.a") + output("key", "aws_kms_key.a.id")
+        app = reads("mid") + disk('"x"', "kms_key_id = data.terraform_remote_state.«mid¦net».outputs.key")
+        self.assertEqual(RISK, self.status(net, app, mid=reads("net") + output("key", f"{NET}.key")))
+
     def test_with_its_mark(self):
         self.change(block('output "zone"', 'value = "«hidden-a¦hidden-b»"', "sensitive = true"), disk(f"{NET}.zone"))
         ran = self.review("-json")
