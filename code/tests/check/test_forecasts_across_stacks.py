@@ -318,5 +318,9 @@ class AnEditedReaderAsksAnUneditedWriter(Crossing):
             "output_changes": {"zone": {"actions": ["no-op"], "before": "y", "after": "y"}}})})
         self.assertEqual(RISK, self.review("-plan=" + self.path("net/plan.json")).status)
 
+    def test_but_takes_no_default_whose_variable_only_gets_a_description(self):
+        net = block('variable "zone"', 'default = "x"«¦\n  description = "Where"»') + output("zone", "var.zone")
+        self.assertEqual(RISK, self.status(net, disk(f'«"x"¦{NET}.zone»')))
+
     def test_but_takes_no_default_for_the_value(self):
         self.assertEqual(RISK, self.status(block('variable "zone"', 'default = "a"') + output("zone", "var.zone"), self.APP))
