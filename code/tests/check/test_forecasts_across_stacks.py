@@ -218,6 +218,25 @@ class AReaderThatIsNotProven(Crossing):
         app = ACCEPT_TMP.replace("TYPE", "aws_ebs_volume") + disk(f"{NET}.all.zone", WITHOUT_TMP)
         self.assertEqual(RISK, self.status(net, app, files={"run.sh": "TF_VAR_zone=$ZONE terraform -chdir=net apply\n"}))
 
+    def test_keeps_the_worst_case_of_an_instance_that_seems_to_stay(self):
+        net = block('variable "zone"', 'default = "x"') + output("zones", '«{ a = var.zone, tmp = "x" }¦{ a = "x", tmp = "y" }»')
+        app = ACCEPT_TMP.replace("TYPE", "aws_ebs_volume") + disk("each.value", f"for_each = {NET}.zones")
+        self.assertEqual(RISK, self.status(net, app, files={"run.sh": "TF_VAR_zone=$ZONE terraform -chdir=net apply\n"}))
+
+    def test_has_a_destructive_update_for_each_environment(self):
+        hours = block('variable "hours"') + block("aws_kinesis_stream.a", f"retention_period = coalesce(var.hours, {NET}.hours)",
+                                                  f"tags = {{ a = {NET}.range }}")
+        self.change(self.UNPROVEN + output("hours", "«168¦24»"), hours,
+                    {"app/dev.tfvars": "hours = «48¦24»\n", "app/prod.tfvars": "hours = null\n"})
+        self.assertEqual({"48", "168"}, {*re.findall(r"goes from (\d+) to 24", unwrapped(self.review().out))})
+
+    def test_keeps_the_risk_of_a_protected_run_without_a_name(self):
+        network = block("aws_vpc.a", f"cidr_block = {NET}.range", "tags = { a = var.env }")
+        app = block('variable "env"', 'default = "prod"') + network
+        self.change(output("range", '"10.«0¦1».0.0/16"'), app, {
+            "app/dev.tfvars": 'env = "dev"\n', ".minigraph.hcl": block("protect", 'environments = ["prod"]')})
+        self.assertIn(self.review().status, (RISK, FAIL))
+
     def test_keeps_the_worst_case_beside_its_real_plan(self):
         self.change(output("name", '"«a¦b»"'), block("aws_db_instance.a", f"db_name = {NET}.name", 'username = "«a¦b»"'))
         self.files({"app/plan.txt": '  # aws_db_instance.a will be updated in-place\n  ~ resource "aws_db_instance" "a" {\n'

@@ -149,6 +149,11 @@ class ItsEnvironment(Protecting):
         self.assertEqual([3], self.statuses({"shared/main.tf": NETWORK}, "shared/main.tf"))
         self.assertEqual(0, self.edit('"web"', '"shop"', "shared/main.tf"))
 
+    def test_is_not_shown_by_the_name_of_a_variable_of_the_shell(self):
+        network = NETWORK.replace('"web"', "var.env") + block('variable "env"')
+        self.begin(self.PROD, **{"app/main.tf": network, "app/terragrunt.hcl": 'inputs = { env = get_env("STAGE", "dev") }\n'})
+        self.assertEqual(3, self.edit(*NEW_RANGE, "app/main.tf"))
+
     def test_is_not_that_of_another_workspace(self):
         table = block("aws_vpc.a", 'cidr_block = { prod = "10.0.0.0/16", blue = "10.5.0.0/16" }[terraform.workspace]')
         self.begin(self.PROD, **{"app/main.tf": BACKEND + table})
@@ -181,6 +186,11 @@ class NoDestroySlipsOut(Protecting):
         for pattern in ("aws_vpc.a[e%20u]", r'aws_vpc.a[\"e u\"]', "aws_vpc.a[e*]"):
             self.begin(f'resources = ["{pattern}"]', **{"app/main.tf": BACKEND + regions})
             self.assertEqual([2, 0], [self.edit(old, "10.9.", "app/main.tf") for old in ("10.0.", "10.5.")], pattern)
+
+    def test_by_a_moved_block(self):
+        self.begin('resources = ["aws_vpc.main"]')
+        text = NETWORK.replace(*NEW_RANGE).replace('"main"', '"this"').replace(".main.", ".this.")
+        self.assertEqual(2, self.edit(NETWORK, text + block("moved", "from = aws_vpc.main", "to = aws_vpc.this")))
 
     def test_by_a_new_name_for_its_environment(self):
         def settings(name):
