@@ -273,6 +273,11 @@ class AJobForOneEnvironment(Crossing):
         self.change(net, self.APP, self.STAGES | {"net/prod.tfvars": 'zone = "«x¦y»"'})
         self.assertEqual([PASS, FAIL], self.statuses())
 
+    def test_tells_that_although_the_other_job_changes_another_output(self):
+        net = block('variable "zone"') + output("zone", "var.zone") + f"«¦{output('owner', '1')}»"
+        self.change(net, self.APP, self.STAGES | {"net/prod.tfvars": 'zone = "«x¦y»"', "net/dev.tfvars": 'zone = "x"'})
+        self.assertNotEqual([PASS, PASS], self.statuses())
+
     def test_leaves_that_to_another_job_which_has_the_same_edit(self):
         self.change(output("zone", '"«x¦y»"'), self.APP, self.STAGES)
         self.assertEqual([FAIL, PASS], self.statuses())
@@ -292,6 +297,8 @@ class TheOrderOfTheApplies(Crossing):
         keys = f'for_each = toset(«concat({NET}.names, ["data", "tmp"])¦{NET}.names»)'
         app = ACCEPT_TMP.replace("TYPE", "aws_ebs_volume") + disk('"x"', keys)
         self.assertEqual(RISK, self.status(output("names", '["a"«¦, "data"»]'), app))
+        self.change(output("names", '["a"«¦, "data"»]'), disk('"x"', keys))
+        self.assertIn("net must be applied before app", unwrapped(self.review().out))
 
     def test_is_a_risk_if_a_unit_gets_its_mocks_before_the_first_output(self):
         texts = {"net/main.tf": block("aws_sns_topic.a") + f"«¦{output('zone', '"x"')}»", "net/terragrunt.hcl": "inputs = {}\n",
