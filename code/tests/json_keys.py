@@ -2,6 +2,7 @@
 import json
 import re
 from collections.abc import Iterator, Sequence
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -16,9 +17,14 @@ SECTIONS = {
     "explain": ("explain", "review", "why"),
     "timings": ("timings", "explain", "review", "why"),
 }
-TEXTS = dict(each.split("\n", 1) for each in PAGE.read_text(encoding="utf-8").split("\n## ")[1:])
 # The keys of these objects are the user's own names.
 BY_NAME = {"instances", "stacks", "workers", "units", "failed_units", "failed_plans", "now_waits", "no_longer_waits"}
+
+
+@cache
+def texts() -> dict[str, str]:
+    """Return the sections of the page by their headings. A spec that prints no JSON needs no manual."""
+    return dict(each.split("\n", 1) for each in PAGE.read_text(encoding="utf-8").split("\n## ")[1:])
 
 
 def keys_in(value: Any, parent: str = "") -> Iterator[tuple[str, str]]:
@@ -44,6 +50,6 @@ def undescribed(words: Sequence[str], printed: str) -> list[str]:
     document = json.loads(printed)
     if "$schema" in document:  # SARIF has a standard of its own
         return []
-    text = "".join(TEXTS[name] for name in SECTIONS[command])
+    text = "".join(texts()[name] for name in SECTIONS[command])
     named = {*re.findall(r"`(\w+)[`:]", text)}
     return sorted({f"{parent}.{key}".lstrip(".") for parent, key in keys_in(document) if key not in named})

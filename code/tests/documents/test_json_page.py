@@ -26,7 +26,7 @@ class ThePage(InStack):
                 self.assertTrue(json.loads(self.run_main(*words, "-json").out))
 
     def test_a_spec_fails_if_it_lacks_one(self):
-        with mock.patch.dict(json_keys.TEXTS, order=json_keys.TEXTS["order"].replace("`critical_path`", "")):
+        with mock.patch.dict(json_keys.texts(), order=json_keys.texts()["order"].replace("`critical_path`", "")):
             with self.assertRaisesRegex(AssertionError, "json.md lacks these keys: critical_path$"):
                 self.run_main("order", "-json")
 
