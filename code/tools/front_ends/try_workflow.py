@@ -348,7 +348,8 @@ class TheJobsWithPlans(Runner):
 class TheScriptThatAppliesTheWaves(Runner):
 
     def script(self):
-        return (EXAMPLES / "apply-in-order.sh").read_text()
+        script, = re.findall(r"(?s)```bash\n(.*?)```", (EXAMPLES.parent / "monorepos.md").read_text())
+        return script
 
     def test_after_a_changed_output_each_reader_has_it_and_no_other_stack_is_run_or_destroyed(self):
         def reader(source):
